@@ -10,9 +10,9 @@ endif()
 
 # Layers in dependency order. The first group forms the public library. LAYERS in
 # tests/lint/rules.py lists what each layer may include.
-set(layers base wire machine swim net cluster)
+set(layers base wire io swim net cluster)
 if(SWIMSCOPE_PROGRAMS)
-  list(APPEND layers watch proto dialect diagnosis observe sim session headless)
+  list(APPEND layers poller apps diagnosis events sim session cli)
 endif()
 foreach(layer ${layers})
   # The fuzz targets use the remaining layers only to parse files, so optimization does not pay off.

@@ -15,7 +15,7 @@ function(swimscope_add_gui_layer name)
   target_link_libraries(swimscope_${name} PUBLIC swimscope_options Qt6::Widgets ${LAYER_LINKS})
 endfunction()
 
-foreach(layer models bridge views lab app)
+foreach(layer models bridge widgets pages lab app)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${layer}/CMakeLists.txt)
     add_subdirectory(${layer})
   endif()

@@ -15,7 +15,7 @@ set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES
 add_custom_target(unit_tests)
 
 # One test program per engine layer, from every *_test.cpp below tests/engine/<layer>.
-foreach(layer base wire machine swim watch proto dialect diagnosis observe net cluster sim session headless)
+foreach(layer base wire io swim poller apps diagnosis events net cluster sim session cli)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/engine/${layer}/*_test.cpp)
   if(sources AND TARGET swimscope_${layer})
     add_executable(${layer}_test ${sources})
@@ -34,7 +34,7 @@ foreach(layer base wire machine swim watch proto dialect diagnosis observe net c
 endforeach()
 
 # The poller and diagnosis tests run against simulated clusters.
-target_link_libraries(watch_test PRIVATE swimscope_sim)
+target_link_libraries(poller_test PRIVATE swimscope_sim)
 target_link_libraries(diagnosis_test PRIVATE swimscope_sim)
 
 add_dependencies(unit_tests swimscope-node)

@@ -4,7 +4,7 @@
 #include <utility>
 #include <variant>
 
-#include "engine/base/words.h"
+#include "engine/base/localized_text.h"
 
 namespace swimscope::base {
 

@@ -8,7 +8,7 @@
 #include <variant>
 
 #include "engine/base/reuse.h"
-#include "engine/net/own_address.h"
+#include "engine/net/local_address.h"
 
 namespace swimscope::cluster {
 

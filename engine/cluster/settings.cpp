@@ -6,7 +6,7 @@
 
 #include <unistd.h>
 
-#include "engine/base/key_text.h"
+#include "engine/base/key_parser.h"
 #include "engine/base/seed.h"
 #include "engine/wire/limits.h"
 

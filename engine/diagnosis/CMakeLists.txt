@@ -1,1 +1,1 @@
-swimscope_add_layer(diagnosis LINKS swimscope_dialect swimscope_swim swimscope_watch)
+swimscope_add_layer(diagnosis LINKS swimscope_apps swimscope_swim swimscope_poller)

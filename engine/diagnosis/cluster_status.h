@@ -9,12 +9,12 @@
 #include <vector>
 
 #include "engine/base/address.h"
-#include "engine/base/sentence.h"
+#include "engine/base/phrase.h"
 #include "engine/base/time.h"
 #include "engine/diagnosis/finding.h"
 #include "engine/diagnosis/member_status.h"
-#include "engine/diagnosis/opinion_table.h"
-#include "engine/diagnosis/verdict.h"
+#include "engine/diagnosis/state/verdict.h"
+#include "engine/diagnosis/state/view_matrix.h"
 
 /// What is known of a cluster at a moment, as everybody shows it.
 namespace swimscope::diagnosis {

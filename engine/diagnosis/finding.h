@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/sentence.h"
+#include "engine/base/phrase.h"
 #include "engine/base/time.h"
 #include "engine/diagnosis/cause_code.h"
 

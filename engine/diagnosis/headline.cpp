@@ -5,7 +5,7 @@
 #include <set>
 #include <string_view>
 
-#include "engine/diagnosis/wording.h"
+#include "engine/diagnosis/formatting.h"
 
 namespace swimscope::diagnosis {
 

@@ -7,14 +7,14 @@
 #include <utility>
 #include <vector>
 
+#include "engine/apps/event.h"
+#include "engine/apps/member_role.h"
+#include "engine/apps/user_state.h"
 #include "engine/base/cow_array.h"
 #include "engine/base/shared.h"
 #include "engine/base/time.h"
-#include "engine/diagnosis/accusation.h"
-#include "engine/diagnosis/verdict.h"
-#include "engine/dialect/event.h"
-#include "engine/dialect/member_role.h"
-#include "engine/dialect/peek_state.h"
+#include "engine/diagnosis/state/verdict.h"
+#include "engine/diagnosis/suspicion_record.h"
 #include "engine/wire/identity.h"
 
 namespace swimscope::diagnosis {
@@ -71,7 +71,7 @@ struct NodeEvaluation {
     /// A table has listed it. If not, only an application's list names it, or an earlier start knew
     /// it: its identity then holds a name, and at most an address.
     bool hasRecord = false;
-    base::Shared<dialect::MemberRole> role;
+    base::Shared<apps::MemberRole> role;
     /// The user has acknowledged that the node is dead. The verdict is not affected.
     bool acknowledged = false;
     /// Another node of ours: never a finding.
@@ -79,9 +79,9 @@ struct NodeEvaluation {
     /// What Serf's own list says: "alive", "leaving", "left", "failed"; "" where there is none.
     std::string_view serfStatus;
     /// Its places in the rings of Loki, Mimir, Tempo and Cortex, as RingMembership has them.
-    base::Shared<dialect::Tags> ring;
+    base::Shared<apps::Tags> ring;
     /// What its application's state holds that nobody here can show.
-    std::vector<dialect::UndecodedPart> undecodedParts;
+    std::vector<apps::UndecodedPart> undecodedParts;
     /// It was not there when we began to look.
     std::optional<base::Instant> joinedAt;
     /// No present table lists it any more, since then.
@@ -129,12 +129,12 @@ public:
     const base::Shared<MemberHistory>& history() const { return m_evaluation->history; }
     std::uint32_t incarnation() const { return m_evaluation->incarnation; }
     bool hasRecord() const { return m_evaluation->hasRecord; }
-    const base::Shared<dialect::MemberRole>& role() const { return m_evaluation->role; }
+    const base::Shared<apps::MemberRole>& role() const { return m_evaluation->role; }
     bool acknowledged() const { return m_evaluation->acknowledged; }
     bool isSwimscope() const { return m_evaluation->isSwimscope; }
     std::string_view serfStatus() const { return m_evaluation->serfStatus; }
-    const base::Shared<dialect::Tags>& ring() const { return m_evaluation->ring; }
-    const std::vector<dialect::UndecodedPart>& undecodedParts() const {
+    const base::Shared<apps::Tags>& ring() const { return m_evaluation->ring; }
+    const std::vector<apps::UndecodedPart>& undecodedParts() const {
         return m_evaluation->undecodedParts;
     }
     const std::optional<base::Instant>& joinedAt() const { return m_evaluation->joinedAt; }

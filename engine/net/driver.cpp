@@ -26,7 +26,7 @@ std::vector<asio::ip::tcp::acceptor> takeAcceptors(Sockets& sockets) {
 }  // namespace
 
 struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
-    Impl(Loop& eventLoop, std::unique_ptr<Sockets> sockets, machine::StateMachine& stateMachine,
+    Impl(Loop& eventLoop, std::unique_ptr<Sockets> sockets, io::StateMachine& stateMachine,
          std::function<void(base::Instant)> drainedCallback, const std::string& resolvConf)
         : loop(eventLoop),
           machine(stateMachine),
@@ -42,26 +42,26 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
 
     void onDatagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) override;
     void onDatagramsDone() override { arm(); }
-    void onStreamOpened(machine::ExchangeId id) override;
-    void onStreamAccepted(machine::ExchangeId id, const base::Endpoint& from) override;
-    void onStreamData(machine::ExchangeId id, base::BytesView bytes) override;
-    void onStreamEnded(machine::ExchangeId id) override;
-    void onStreamFailed(machine::ExchangeId id, const machine::NetworkError& error) override;
+    void onStreamOpened(io::ExchangeId id) override;
+    void onStreamAccepted(io::ExchangeId id, const base::Endpoint& from) override;
+    void onStreamData(io::ExchangeId id, base::BytesView bytes) override;
+    void onStreamEnded(io::ExchangeId id) override;
+    void onStreamFailed(io::ExchangeId id, const io::NetworkError& error) override;
 
     /// Peers tell link-local addresses without an interface: it is the one where we last met such
     /// an address.
     base::Endpoint withScopeId(base::Endpoint at);
     void drainAndArm(base::Instant now);
     void drain(base::Instant now);
-    void perform(base::Instant now, machine::Action& action);
-    void send(base::Instant now, const machine::SendDatagram& datagram);
-    void resolve(const machine::Resolve& request);
+    void perform(base::Instant now, io::Action& action);
+    void send(base::Instant now, const io::SendDatagram& datagram);
+    void resolve(const io::Resolve& request);
     void arm();
     void expire();
     void postDrain();
 
     Loop& loop;
-    machine::StateMachine& machine;
+    io::StateMachine& machine;
     std::function<void(base::Instant)> onDrained;
     asio::steady_timer timer;
     std::optional<base::Instant> armed;
@@ -71,7 +71,7 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
     std::vector<std::unique_ptr<UdpChannel>> udpChannels;
     TcpChannel tcpChannel;
     std::uint32_t lastScopeId = 0;
-    std::vector<machine::Action> actions;
+    std::vector<io::Action> actions;
     bool draining = false;
     /// Expires with the driver, for what is still posted then.
     std::shared_ptr<Impl*> self = std::make_shared<Impl*>(this);
@@ -84,31 +84,31 @@ void Driver::Impl::onDatagram(base::Instant now, const base::Endpoint& from,
     drain(now);
 }
 
-void Driver::Impl::onStreamOpened(machine::ExchangeId id) {
+void Driver::Impl::onStreamOpened(io::ExchangeId id) {
     const base::Instant now = loop.now();
     machine.streamOpened(now, id);
     drainAndArm(now);
 }
 
-void Driver::Impl::onStreamAccepted(machine::ExchangeId id, const base::Endpoint& from) {
+void Driver::Impl::onStreamAccepted(io::ExchangeId id, const base::Endpoint& from) {
     const base::Instant now = loop.now();
     machine.streamAccepted(now, id, withScopeId(from));
     drainAndArm(now);
 }
 
-void Driver::Impl::onStreamData(machine::ExchangeId id, base::BytesView bytes) {
+void Driver::Impl::onStreamData(io::ExchangeId id, base::BytesView bytes) {
     const base::Instant now = loop.now();
     machine.streamData(now, id, bytes);
     drainAndArm(now);
 }
 
-void Driver::Impl::onStreamEnded(machine::ExchangeId id) {
+void Driver::Impl::onStreamEnded(io::ExchangeId id) {
     const base::Instant now = loop.now();
     machine.streamEnded(now, id);
     drainAndArm(now);
 }
 
-void Driver::Impl::onStreamFailed(machine::ExchangeId id, const machine::NetworkError& error) {
+void Driver::Impl::onStreamFailed(io::ExchangeId id, const io::NetworkError& error) {
     const base::Instant now = loop.now();
     machine.streamFailed(now, id, error);
     drainAndArm(now);
@@ -139,7 +139,7 @@ void Driver::Impl::drain(base::Instant now) {
         if (actions.empty() && round > 0) {
             break;
         }
-        for (machine::Action& action : actions) {
+        for (io::Action& action : actions) {
             perform(now, action);
         }
         if (onDrained) {
@@ -152,21 +152,21 @@ void Driver::Impl::drain(base::Instant now) {
     draining = false;
 }
 
-void Driver::Impl::perform(base::Instant now, machine::Action& action) {
-    if (auto* datagram = std::get_if<machine::SendDatagram>(&action)) {
+void Driver::Impl::perform(base::Instant now, io::Action& action) {
+    if (auto* datagram = std::get_if<io::SendDatagram>(&action)) {
         send(now, *datagram);
-    } else if (auto* open = std::get_if<machine::OpenStream>(&action)) {
+    } else if (auto* open = std::get_if<io::OpenStream>(&action)) {
         tcpChannel.open(open->id, withScopeId(open->to), open->timeout);
-    } else if (auto* bytes = std::get_if<machine::SendOnStream>(&action)) {
+    } else if (auto* bytes = std::get_if<io::SendOnStream>(&action)) {
         tcpChannel.send(bytes->id, std::move(bytes->bytes));
-    } else if (auto* close = std::get_if<machine::CloseStream>(&action)) {
+    } else if (auto* close = std::get_if<io::CloseStream>(&action)) {
         tcpChannel.close(close->id);
-    } else if (auto* request = std::get_if<machine::Resolve>(&action)) {
+    } else if (auto* request = std::get_if<io::Resolve>(&action)) {
         resolve(*request);
     }
 }
 
-void Driver::Impl::send(base::Instant now, const machine::SendDatagram& datagram) {
+void Driver::Impl::send(base::Instant now, const io::SendDatagram& datagram) {
     UdpChannel* selected = udpChannels.front().get();
     for (const auto& channel : udpChannels) {
         if (channel->canReach(datagram.to.ip)) {
@@ -180,7 +180,7 @@ void Driver::Impl::send(base::Instant now, const machine::SendDatagram& datagram
     }
 }
 
-void Driver::Impl::resolve(const machine::Resolve& request) {
+void Driver::Impl::resolve(const io::Resolve& request) {
     resolver.resolve(request.host, request.port,
                      [this, id = request.id](const std::vector<base::Endpoint>& addresses,
                                              const base::LocalizedText& reason) {
@@ -227,7 +227,7 @@ void Driver::Impl::postDrain() {
     });
 }
 
-Driver::Driver(Loop& loop, std::unique_ptr<Sockets> sockets, machine::StateMachine& machine,
+Driver::Driver(Loop& loop, std::unique_ptr<Sockets> sockets, io::StateMachine& machine,
                std::function<void(base::Instant)> onDrained, const std::string& resolvConf)
     : m_impl(std::make_unique<Impl>(loop, std::move(sockets), machine, std::move(onDrained),
                                     resolvConf)) {}

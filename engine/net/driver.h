@@ -5,7 +5,7 @@
 #include <memory>
 #include <string>
 
-#include "engine/machine/machine.h"
+#include "engine/io/state_machine.h"
 #include "engine/net/loop.h"
 #include "engine/net/sockets.h"
 
@@ -20,7 +20,7 @@ inline constexpr const char* kResolvConf = "/etc/resolv.conf";
 /// does so leaves its parent deaf, and ends with _exit() instead.
 class Driver {
 public:
-    Driver(Loop& loop, std::unique_ptr<Sockets> sockets, machine::StateMachine& machine,
+    Driver(Loop& loop, std::unique_ptr<Sockets> sockets, io::StateMachine& machine,
            std::function<void(base::Instant)> onDrained,
            const std::string& resolvConf = kResolvConf);
     ~Driver();

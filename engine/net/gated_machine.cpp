@@ -7,7 +7,7 @@
 
 namespace swimscope::net {
 
-using machine::ExchangeId;
+using io::ExchangeId;
 
 namespace {
 
@@ -23,14 +23,14 @@ void keepEarliest(std::optional<base::Instant>& soonest, std::optional<base::Ins
 
 }  // namespace
 
-GatedMachine::GatedMachine(machine::StateMachine& inner, TrafficGate& gate)
+GatedMachine::GatedMachine(io::StateMachine& inner, TrafficGate& gate)
     : m_inner(inner),
       m_gate(gate),
-      m_streams(gate, {[this](machine::Action action) { m_passed.push_back(std::move(action)); },
+      m_streams(gate, {[this](io::Action action) { m_passed.push_back(std::move(action)); },
                        [this](std::size_t bytes, Deliver deliver) {
                            enqueueInput(bytes, std::move(deliver));
                        },
-                       [this](base::Instant, ExchangeId id, const machine::NetworkError& error) {
+                       [this](base::Instant, ExchangeId id, const io::NetworkError& error) {
                            enqueueInput(0, [this, id, error](base::Instant now) {
                                m_inner.streamFailed(now, id, error);
                            });
@@ -51,9 +51,9 @@ void GatedMachine::setBlocked(base::Instant now, bool blocked) {
     if (blocked) {
         return;
     }
-    std::vector<machine::Action> deferred;
+    std::vector<io::Action> deferred;
     deferred.swap(m_outbox);
-    for (machine::Action& action : deferred) {
+    for (io::Action& action : deferred) {
         route(action);
     }
     deliverReady();
@@ -132,7 +132,7 @@ void GatedMachine::enqueuePacket(const base::Endpoint& from, base::Bytes bytes) 
 }
 
 void GatedMachine::datagramFailed(base::Instant now, const base::Endpoint& to,
-                                  const machine::NetworkError& error) {
+                                  const io::NetworkError& error) {
     setNow(now);
     enqueueInput(
         0, [this, to, error](base::Instant time) { m_inner.datagramFailed(time, to, error); });
@@ -155,7 +155,7 @@ void GatedMachine::streamData(base::Instant now, ExchangeId id, base::BytesView 
     setNow(now);
     if (m_inboxBytes > kMaxBufferedStreamBytes) {
         m_streams.resetStream(m_now, id,
-                              {machine::Failure::Reset, base::phrase("the program does not read")});
+                              {io::Failure::Reset, base::phrase("the program does not read")});
         return;
     }
     m_streams.handleInput(m_now, id, bytes.size(),
@@ -170,15 +170,14 @@ void GatedMachine::streamEnded(base::Instant now, ExchangeId id) {
                           [this, id](base::Instant time) { m_inner.streamEnded(time, id); });
 }
 
-void GatedMachine::streamFailed(base::Instant now, ExchangeId id,
-                                const machine::NetworkError& error) {
+void GatedMachine::streamFailed(base::Instant now, ExchangeId id, const io::NetworkError& error) {
     setNow(now);
     m_streams.handleSocketClosed(m_now, id, [this, id, error](base::Instant time) {
         m_inner.streamFailed(time, id, error);
     });
 }
 
-void GatedMachine::resolved(base::Instant now, machine::ResolveId id,
+void GatedMachine::resolved(base::Instant now, io::ResolveId id,
                             std::span<const base::Endpoint> addresses,
                             const base::LocalizedText& reason) {
     setNow(now);
@@ -207,7 +206,7 @@ void GatedMachine::releaseDue() {
     while (!m_outgoing.empty() && m_outgoing.begin()->first <= m_now) {
         auto entry = m_outgoing.extract(m_outgoing.begin());
         m_passed.emplace_back(
-            machine::SendDatagram{entry.mapped().peer, std::move(entry.mapped().bytes)});
+            io::SendDatagram{entry.mapped().peer, std::move(entry.mapped().bytes)});
     }
     while (!m_incoming.empty() && m_incoming.begin()->first <= m_now) {
         auto entry = m_incoming.extract(m_incoming.begin());
@@ -239,9 +238,9 @@ std::optional<base::Instant> GatedMachine::deadline() const {
     return soonest;
 }
 
-void GatedMachine::takeActions(std::vector<machine::Action>& out) {
+void GatedMachine::takeActions(std::vector<io::Action>& out) {
     m_inner.takeActions(m_innerActions);
-    for (machine::Action& action : m_innerActions) {
+    for (io::Action& action : m_innerActions) {
         if (m_blocked) {
             m_outbox.push_back(std::move(action));
         } else {
@@ -253,21 +252,21 @@ void GatedMachine::takeActions(std::vector<machine::Action>& out) {
     out.swap(m_passed);
 }
 
-void GatedMachine::route(machine::Action& action) {
-    if (auto* datagram = std::get_if<machine::SendDatagram>(&action)) {
+void GatedMachine::route(io::Action& action) {
+    if (auto* datagram = std::get_if<io::SendDatagram>(&action)) {
         sendThroughGate(*datagram);
-    } else if (auto* open = std::get_if<machine::OpenStream>(&action)) {
+    } else if (auto* open = std::get_if<io::OpenStream>(&action)) {
         m_streams.open(m_now, std::move(*open));
-    } else if (auto* bytes = std::get_if<machine::SendOnStream>(&action)) {
+    } else if (auto* bytes = std::get_if<io::SendOnStream>(&action)) {
         m_streams.send(m_now, std::move(*bytes));
-    } else if (auto* close = std::get_if<machine::CloseStream>(&action)) {
+    } else if (auto* close = std::get_if<io::CloseStream>(&action)) {
         m_streams.close(m_now, *close);
     } else {
         m_passed.push_back(std::move(action));
     }
 }
 
-void GatedMachine::sendThroughGate(machine::SendDatagram& datagram) {
+void GatedMachine::sendThroughGate(io::SendDatagram& datagram) {
     const PacketDecision decision = m_gate.filterOutgoing(m_now, datagram.to, datagram.bytes);
     if (decision.lost) {
         return;

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/machine/machine.h"
+#include "engine/io/state_machine.h"
 #include "engine/net/gated_streams.h"
 #include "engine/net/traffic_gate.h"
 
@@ -18,10 +18,10 @@ namespace swimscope::net {
 /// A machine behind a gate, for the driver a machine like any other: what the gate says happens to
 /// everything that goes in or out, and the machine itself can be stopped. Has no clock and no
 /// socket of its own, so it is the same under a test as on the wire.
-class GatedMachine final : public machine::StateMachine {
+class GatedMachine final : public io::StateMachine {
 public:
     /// Both outlive it.
-    GatedMachine(machine::StateMachine& inner, TrafficGate& gate);
+    GatedMachine(io::StateMachine& inner, TrafficGate& gate);
 
     /// To be called before the inner machine is spoken to by anybody but the driver.
     void setNow(base::Instant now) { m_now = std::max(m_now, now); }
@@ -41,20 +41,17 @@ public:
 
     void datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) override;
     void datagramFailed(base::Instant now, const base::Endpoint& to,
-                        const machine::NetworkError& error) override;
-    void streamOpened(base::Instant now, machine::ExchangeId id) override;
-    void streamAccepted(base::Instant now, machine::ExchangeId id,
-                        const base::Endpoint& from) override;
-    void streamData(base::Instant now, machine::ExchangeId id, base::BytesView bytes) override;
-    void streamEnded(base::Instant now, machine::ExchangeId id) override;
-    void streamFailed(base::Instant now, machine::ExchangeId id,
-                      const machine::NetworkError& error) override;
-    void resolved(base::Instant now, machine::ResolveId id,
-                  std::span<const base::Endpoint> addresses,
+                        const io::NetworkError& error) override;
+    void streamOpened(base::Instant now, io::ExchangeId id) override;
+    void streamAccepted(base::Instant now, io::ExchangeId id, const base::Endpoint& from) override;
+    void streamData(base::Instant now, io::ExchangeId id, base::BytesView bytes) override;
+    void streamEnded(base::Instant now, io::ExchangeId id) override;
+    void streamFailed(base::Instant now, io::ExchangeId id, const io::NetworkError& error) override;
+    void resolved(base::Instant now, io::ResolveId id, std::span<const base::Endpoint> addresses,
                   const base::LocalizedText& reason) override;
     void expire(base::Instant now) override;
     std::optional<base::Instant> deadline() const override;
-    void takeActions(std::vector<machine::Action>& out) override;
+    void takeActions(std::vector<io::Action>& out) override;
 
 private:
     using Deliver = GatedStreams::Deliver;
@@ -73,13 +70,13 @@ private:
     void delayPacket(DelayQueue& queue, base::Instant until, DelayedPacket datagram);
     void enqueueInput(std::size_t bytes, Deliver deliver);
     void enqueuePacket(const base::Endpoint& from, base::Bytes bytes);
-    void route(machine::Action& action);
-    void sendThroughGate(machine::SendDatagram& datagram);
+    void route(io::Action& action);
+    void sendThroughGate(io::SendDatagram& datagram);
     void releaseDue();
     void deliverReady();
     static DelayQueue::iterator find(DelayQueue& queue, std::uint64_t ticket);
 
-    machine::StateMachine& m_inner;
+    io::StateMachine& m_inner;
     TrafficGate& m_gate;
     GatedStreams m_streams;
     base::Instant m_now{};
@@ -92,10 +89,10 @@ private:
     std::size_t m_inboxBytes = 0;
     base::Instant m_lastReady{};
     std::uint64_t m_overflowCount = 0;
-    std::vector<machine::Action> m_innerActions;
-    std::vector<machine::Action> m_passed;
+    std::vector<io::Action> m_innerActions;
+    std::vector<io::Action> m_passed;
     /// Asked for while blocked.
-    std::vector<machine::Action> m_outbox;
+    std::vector<io::Action> m_outbox;
 };
 
 }  // namespace swimscope::net

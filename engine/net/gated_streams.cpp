@@ -8,9 +8,9 @@
 
 namespace swimscope::net {
 
-using machine::ExchangeId;
+using io::ExchangeId;
 
-void GatedStreams::open(base::Instant now, machine::OpenStream action) {
+void GatedStreams::open(base::Instant now, io::OpenStream action) {
     Stream& stream = m_streams[action.id];
     stream.party = m_gate.identifyPeer(action.to, /*dialed=*/true);
     stream.dialDeadline = now + action.timeout;
@@ -21,7 +21,7 @@ void GatedStreams::open(base::Instant now, machine::OpenStream action) {
     });
 }
 
-void GatedStreams::send(base::Instant now, machine::SendOnStream action) {
+void GatedStreams::send(base::Instant now, io::SendOnStream action) {
     const ExchangeId id = action.id;
     const std::size_t bytes = action.bytes.size();
     add(now, id, /*isOutgoing=*/true, bytes,
@@ -30,7 +30,7 @@ void GatedStreams::send(base::Instant now, machine::SendOnStream action) {
         });
 }
 
-void GatedStreams::close(base::Instant now, machine::CloseStream action) {
+void GatedStreams::close(base::Instant now, io::CloseStream action) {
     const auto found = m_streams.find(action.id);
     if (found == m_streams.end()) {
         return;
@@ -53,18 +53,16 @@ void GatedStreams::handleInput(base::Instant now, ExchangeId id, std::size_t byt
         return;
     }
     if (found->second.bufferedBytes + bytes > kMaxBufferedStreamBytes) {
-        resetStream(now, id,
-                    {machine::Failure::Reset, base::phrase("too much of the stream waits")});
+        resetStream(now, id, {io::Failure::Reset, base::phrase("too much of the stream waits")});
         return;
     }
     found->second.bufferedBytes += bytes;
     add(now, id, /*isOutgoing=*/false, bytes, std::move(deliver));
 }
 
-void GatedStreams::resetStream(base::Instant now, ExchangeId id,
-                               const machine::NetworkError& error) {
+void GatedStreams::resetStream(base::Instant now, ExchangeId id, const io::NetworkError& error) {
     if (m_streams.erase(id) > 0) {
-        m_callbacks.toSockets(machine::CloseStream{id});
+        m_callbacks.toSockets(io::CloseStream{id});
         m_callbacks.failed(now, id, error);
     }
 }
@@ -141,7 +139,7 @@ void GatedStreams::flushOutgoing(base::Instant now, ExchangeId id, Stream& strea
     }
     if (segments.empty() && !stream.socketClosed && !stream.dialDeadline) {
         stream.socketClosed = true;
-        m_callbacks.toSockets(machine::CloseStream{id});
+        m_callbacks.toSockets(io::CloseStream{id});
     }
 }
 
@@ -159,7 +157,7 @@ bool GatedStreams::checkFinished(base::Instant now, ExchangeId id, Stream& strea
     if (stream.dialDeadline && !stream.closed && *stream.dialDeadline <= now) {
         m_callbacks.failed(
             now, id,
-            {machine::Failure::TimedOut, base::phrase("the connection was not answered in time")});
+            {io::Failure::TimedOut, base::phrase("the connection was not answered in time")});
         return true;
     }
     const bool closedBeforeDial =

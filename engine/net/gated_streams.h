@@ -6,8 +6,8 @@
 #include <optional>
 #include <string>
 
-#include "engine/machine/action.h"
-#include "engine/machine/failure.h"
+#include "engine/io/action.h"
+#include "engine/io/failure.h"
 #include "engine/net/traffic_gate.h"
 
 namespace swimscope::net {
@@ -19,12 +19,11 @@ public:
     using Deliver = std::function<void(base::Instant now)>;
     /// Where things go when they have passed.
     struct Callbacks {
-        std::function<void(machine::Action action)> toSockets;
+        std::function<void(io::Action action)> toSockets;
         /// An input of so many bytes for the machine, about this stream.
         std::function<void(std::size_t bytes, Deliver deliver)> toMachine;
         /// Dialling was not answered in time.
-        std::function<void(base::Instant now, machine::ExchangeId id,
-                           const machine::NetworkError& error)>
+        std::function<void(base::Instant now, io::ExchangeId id, const io::NetworkError& error)>
             failed;
     };
 
@@ -32,18 +31,18 @@ public:
         : m_gate(gate), m_callbacks(std::move(callbacks)) {}
 
     // What the machine asks for.
-    void open(base::Instant now, machine::OpenStream action);
-    void send(base::Instant now, machine::SendOnStream action);
-    void close(base::Instant now, machine::CloseStream action);
+    void open(base::Instant now, io::OpenStream action);
+    void send(base::Instant now, io::SendOnStream action);
+    void close(base::Instant now, io::CloseStream action);
 
     // What the sockets tell.
-    void handleAccepted(base::Instant now, machine::ExchangeId id, const base::Endpoint& from,
+    void handleAccepted(base::Instant now, io::ExchangeId id, const base::Endpoint& from,
                         Deliver deliver);
-    void handleInput(base::Instant now, machine::ExchangeId id, std::size_t bytes, Deliver deliver);
+    void handleInput(base::Instant now, io::ExchangeId id, std::size_t bytes, Deliver deliver);
     /// Breaks it off at our end, and tells the machine why.
-    void resetStream(base::Instant now, machine::ExchangeId id, const machine::NetworkError& error);
+    void resetStream(base::Instant now, io::ExchangeId id, const io::NetworkError& error);
     /// The socket is gone; what has arrived before is still handed on.
-    void handleSocketClosed(base::Instant now, machine::ExchangeId id, Deliver deliver);
+    void handleSocketClosed(base::Instant now, io::ExchangeId id, Deliver deliver);
 
     /// Moves on what is due.
     void pump(base::Instant now);
@@ -77,18 +76,18 @@ private:
         bool socketClosed = false;
     };
 
-    void add(base::Instant now, machine::ExchangeId id, bool isOutgoing, std::size_t bytes,
+    void add(base::Instant now, io::ExchangeId id, bool isOutgoing, std::size_t bytes,
              Deliver deliver);
     void scheduleSegments(base::Instant now, StreamPeerId party, Direction& direction,
                           bool isOutgoing);
-    void advance(base::Instant now, machine::ExchangeId id);
-    void flushOutgoing(base::Instant now, machine::ExchangeId id, Stream& stream);
+    void advance(base::Instant now, io::ExchangeId id);
+    void flushOutgoing(base::Instant now, io::ExchangeId id, Stream& stream);
     void flushIncoming(base::Instant now, Stream& stream);
-    bool checkFinished(base::Instant now, machine::ExchangeId id, Stream& stream);
+    bool checkFinished(base::Instant now, io::ExchangeId id, Stream& stream);
 
     TrafficGate& m_gate;
     Callbacks m_callbacks;
-    std::map<machine::ExchangeId, Stream> m_streams;
+    std::map<io::ExchangeId, Stream> m_streams;
 };
 
 }  // namespace swimscope::net

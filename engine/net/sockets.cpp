@@ -7,9 +7,9 @@
 
 #include "engine/net/asio_address.h"
 #include "engine/net/bound_socket.h"
+#include "engine/net/error_text.h"
 #include "engine/net/limits.h"
 #include "engine/net/open_socket.h"
-#include "engine/net/system_words.h"
 
 namespace swimscope::net {
 

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "engine/base/address.h"
-#include "engine/base/words.h"
+#include "engine/base/localized_text.h"
 
 namespace swimscope::net {
 

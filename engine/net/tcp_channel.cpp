@@ -16,8 +16,8 @@
 namespace swimscope::net {
 
 using asio::ip::tcp;
-using machine::ExchangeId;
-using machine::Failure;
+using io::ExchangeId;
+using io::Failure;
 
 /// The listeners and the table of streams. Pending Asio work keeps it alive after the channel is
 /// gone.
@@ -44,7 +44,7 @@ struct TcpChannel::State final : TcpStream::Owner, std::enable_shared_from_this<
         owner->onStreamData(stream.id(), bytes);
     }
     void streamEnded(TcpStream& stream) override { owner->onStreamEnded(stream.id()); }
-    void streamFailed(TcpStream& stream, const machine::NetworkError& error) override {
+    void streamFailed(TcpStream& stream, const io::NetworkError& error) override {
         owner->onStreamFailed(stream.id(), error);
     }
     void streamClosed(TcpStream& stream) override;

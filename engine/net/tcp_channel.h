@@ -8,8 +8,8 @@
 
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
-#include "engine/machine/exchange_id.h"
-#include "engine/machine/failure.h"
+#include "engine/io/exchange_id.h"
+#include "engine/io/failure.h"
 #include "engine/net/loop.h"
 
 namespace swimscope::net {
@@ -22,14 +22,14 @@ public:
     class Owner {
     public:
         virtual ~Owner() = default;
-        virtual void onStreamOpened(machine::ExchangeId id) = 0;
-        virtual void onStreamAccepted(machine::ExchangeId id, const base::Endpoint& from) = 0;
+        virtual void onStreamOpened(io::ExchangeId id) = 0;
+        virtual void onStreamAccepted(io::ExchangeId id, const base::Endpoint& from) = 0;
         /// Borrowed for the call.
-        virtual void onStreamData(machine::ExchangeId id, base::BytesView bytes) = 0;
+        virtual void onStreamData(io::ExchangeId id, base::BytesView bytes) = 0;
         /// The peer sends no more.
-        virtual void onStreamEnded(machine::ExchangeId id) = 0;
+        virtual void onStreamEnded(io::ExchangeId id) = 0;
         /// The stream is gone.
-        virtual void onStreamFailed(machine::ExchangeId id, const machine::NetworkError& error) = 0;
+        virtual void onStreamFailed(io::ExchangeId id, const io::NetworkError& error) = 0;
     };
 
     TcpChannel(Loop& loop, asio::ip::tcp::acceptor acceptor, Owner& owner);
@@ -39,11 +39,11 @@ public:
 
     /// Begins to accept.
     void start();
-    void open(machine::ExchangeId id, const base::Endpoint& to, base::Duration timeout);
+    void open(io::ExchangeId id, const base::Endpoint& to, base::Duration timeout);
     /// Bytes for an unknown id (failed or closed meanwhile) are dropped.
-    void send(machine::ExchangeId id, base::Bytes bytes);
+    void send(io::ExchangeId id, base::Bytes bytes);
     /// Flushes, ends our direction, waits briefly for the peer's end, closes.
-    void close(machine::ExchangeId id);
+    void close(io::ExchangeId id);
     /// Whether one of the streams that it dialled has this end.
     bool hasOutboundFrom(const base::Endpoint& from) const;
     /// True when no stream is open, flushing or lingering.

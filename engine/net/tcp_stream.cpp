@@ -4,15 +4,15 @@
 
 #include <asio/post.hpp>
 
+#include "engine/net/error_text.h"
 #include "engine/net/limits.h"
 #include "engine/net/open_socket.h"
-#include "engine/net/system_words.h"
 
 namespace swimscope::net {
 
 using asio::ip::tcp;
 
-TcpStream::TcpStream(Owner& owner, machine::ExchangeId id, tcp::socket socket)
+TcpStream::TcpStream(Owner& owner, io::ExchangeId id, tcp::socket socket)
     : m_owner(owner), m_id(id), m_socket(std::move(socket)), m_timer(m_socket.get_executor()) {}
 
 tcp::endpoint TcpStream::local() const {
@@ -29,8 +29,8 @@ void TcpStream::dial(const tcp::endpoint& to, base::Duration timeout) {
     if (const asio::error_code error = openSocket(m_socket, to.protocol())) {
         return failLater(toNetworkError(error));
     }
-    expireAfter(timeout, {machine::Failure::TimedOut,
-                          base::phrase("the connection was not answered in time")});
+    expireAfter(timeout,
+                {io::Failure::TimedOut, base::phrase("the connection was not answered in time")});
     m_socket.async_connect(to, [self = shared_from_this()](const asio::error_code& error) {
         if (self->m_closed) {
             return;
@@ -117,7 +117,7 @@ void TcpStream::append(base::Bytes bytes) {
         return;
     }
     if (m_queuedBytes + bytes.size() > kMaxQueuedPerStream) {
-        failLater({machine::Failure::Other, base::phrase("the peer reads too slowly")});
+        failLater({io::Failure::Other, base::phrase("the peer reads too slowly")});
         return;
     }
     m_queuedBytes += bytes.size();
@@ -203,7 +203,7 @@ void TcpStream::finishClose() {
     expireAfter(kLinger, {});
 }
 
-void TcpStream::expireAfter(base::Duration delay, machine::NetworkError reason) {
+void TcpStream::expireAfter(base::Duration delay, io::NetworkError reason) {
     m_timer.expires_after(delay);
     // A wait that was already due when it was replaced still comes with success: its round is over.
     m_timer.async_wait([self = shared_from_this(), reason = std::move(reason),
@@ -214,7 +214,7 @@ void TcpStream::expireAfter(base::Duration delay, machine::NetworkError reason) 
     });
 }
 
-void TcpStream::fail(const machine::NetworkError& error) {
+void TcpStream::fail(const io::NetworkError& error) {
     if (m_closed) {
         return;
     }
@@ -225,13 +225,13 @@ void TcpStream::fail(const machine::NetworkError& error) {
     }
 }
 
-void TcpStream::reset(const machine::NetworkError& error) {
+void TcpStream::reset(const io::NetworkError& error) {
     asio::error_code ignored;
     m_socket.set_option(asio::socket_base::linger(/*enabled=*/true, /*timeout=*/0), ignored);
     fail(error);
 }
 
-void TcpStream::failLater(machine::NetworkError error) {
+void TcpStream::failLater(io::NetworkError error) {
     asio::post(m_socket.get_executor(),
                [self = shared_from_this(), error = std::move(error)] { self->fail(error); });
 }

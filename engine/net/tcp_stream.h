@@ -11,8 +11,8 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/time.h"
-#include "engine/machine/exchange_id.h"
-#include "engine/machine/failure.h"
+#include "engine/io/exchange_id.h"
+#include "engine/io/failure.h"
 
 namespace swimscope::net {
 
@@ -29,16 +29,16 @@ public:
         virtual void streamData(TcpStream& stream, base::BytesView bytes) = 0;
         virtual void streamEnded(TcpStream& stream) = 0;
         /// Comes after streamGone, and not for a stream that was already closing.
-        virtual void streamFailed(TcpStream& stream, const machine::NetworkError& error) = 0;
+        virtual void streamFailed(TcpStream& stream, const io::NetworkError& error) = 0;
         /// The socket is closed; said exactly once.
         virtual void streamClosed(TcpStream& stream) = 0;
         /// Where the next read goes; free again after streamData.
         virtual std::span<std::uint8_t> readBuffer() = 0;
     };
 
-    TcpStream(Owner& owner, machine::ExchangeId id, asio::ip::tcp::socket socket);
+    TcpStream(Owner& owner, io::ExchangeId id, asio::ip::tcp::socket socket);
 
-    machine::ExchangeId id() const { return m_id; }
+    io::ExchangeId id() const { return m_id; }
     bool isClosed() const { return m_closed; }
     /// Whether nothing is on its way in either direction, as far as this computer knows.
     bool isIdle() const;
@@ -65,11 +65,11 @@ public:
     /// it.
     void close();
     /// Ends it at once. Its owner is told, unless it has closed it.
-    void fail(const machine::NetworkError& error);
+    void fail(const io::NetworkError& error);
     /// The same with a reset: a peer takes an ordinary end for the sign that all was read.
-    void reset(const machine::NetworkError& error);
+    void reset(const io::NetworkError& error);
     /// As fail(), but not from inside the caller.
-    void failLater(machine::NetworkError error);
+    void failLater(io::NetworkError error);
     /// Closes the socket at once, without streamFailed.
     void closeNow();
 
@@ -80,10 +80,10 @@ private:
     void flush();
     void consumeSent(std::size_t count);
     void finishClose();
-    void expireAfter(base::Duration delay, machine::NetworkError error);
+    void expireAfter(base::Duration delay, io::NetworkError error);
 
     Owner& m_owner;
-    const machine::ExchangeId m_id;
+    const io::ExchangeId m_id;
     asio::ip::tcp::socket m_socket;
     asio::steady_timer m_timer;
     /// Counts what the timer was set for, so that an old expiry is told from a new one.

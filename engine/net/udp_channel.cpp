@@ -7,8 +7,8 @@
 #include <sys/socket.h>
 
 #include "engine/net/asio_address.h"
+#include "engine/net/error_text.h"
 #include "engine/net/limits.h"
-#include "engine/net/system_words.h"
 
 namespace swimscope::net {
 
@@ -61,12 +61,11 @@ std::uint64_t UdpChannel::droppedPackets() const {
     return memInfo[SK_MEMINFO_DROPS];
 }
 
-std::optional<machine::NetworkError> UdpChannel::send(const base::Endpoint& to,
-                                                      base::BytesView bytes) {
+std::optional<io::NetworkError> UdpChannel::send(const base::Endpoint& to, base::BytesView bytes) {
     const auto address = toSocketFamily(to.ip, m_state->v6);
     if (!address) {
-        return machine::NetworkError{
-            machine::Failure::NoNetwork,
+        return io::NetworkError{
+            io::Failure::NoNetwork,
             base::phrase("{0} cannot be reached from an address of another family", to.toString())};
     }
     asio::error_code error;
@@ -76,8 +75,7 @@ std::optional<machine::NetworkError> UdpChannel::send(const base::Endpoint& to,
         return std::nullopt;
     }
     if (error == asio::error::would_block) {
-        return machine::NetworkError{machine::Failure::Other,
-                                     base::phrase("the send buffer is full")};
+        return io::NetworkError{io::Failure::Other, base::phrase("the send buffer is full")};
     }
     return toNetworkError(error);
 }

@@ -10,7 +10,7 @@
 
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
-#include "engine/machine/failure.h"
+#include "engine/io/failure.h"
 #include "engine/net/loop.h"
 
 namespace swimscope::net {
@@ -40,7 +40,7 @@ public:
     /// full or their checksum wrong. Always 0 where the kernel does not tell.
     std::uint64_t droppedPackets() const;
     /// Never blocks. Why it could not be sent, or nothing.
-    std::optional<machine::NetworkError> send(const base::Endpoint& to, base::BytesView bytes);
+    std::optional<io::NetworkError> send(const base::Endpoint& to, base::BytesView bytes);
 
 private:
     struct State;

@@ -1,4 +1,4 @@
-swimscope_add_layer(session LINKS swimscope_net swimscope_observe swimscope_dialect swimscope_watch
+swimscope_add_layer(session LINKS swimscope_net swimscope_events swimscope_apps swimscope_poller
                 swimscope_sim)
 swimscope_use_light_optimization(swimscope_session)
 target_compile_definitions(swimscope_session PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")

@@ -5,15 +5,15 @@
 #include <variant>
 #include <vector>
 
+#include "engine/apps/event.h"
 #include "engine/base/bytes.h"
-#include "engine/dialect/event.h"
-#include "engine/observe/contact.h"
-#include "engine/watch/command.h"
+#include "engine/events/connection_state.h"
+#include "engine/poller/command.h"
 
 /// What a person or a script asks of a session. Each is answered by outcome reports with its id.
 namespace swimscope::session {
 
-using observe::AccessMode;
+using events::AccessMode;
 
 /// Raises or lowers what we may send, while the session runs. To Join: our node joins by the seeds;
 /// from Join: it leaves first. Without a level the outcome's text says where we stand, since when,
@@ -62,7 +62,7 @@ struct SetMetaCommand {
 };
 /// Merged into the present tags; a tag with an empty value is removed.
 struct SetTagsCommand {
-    dialect::Tags tags;
+    apps::Tags tags;
 };
 /// Traffic report with everything that is counted, then the outcome "health score 0 (healthy)".
 struct HealthCommand {};
@@ -104,6 +104,6 @@ using SessionCommand =
                  UserEventCommand, PingCommand, SetMetaCommand, SetTagsCommand, HealthCommand,
                  KeysCommand, VerifyCommand, SetModeCommand, KillNodeCommand, RestartNodeCommand,
                  AcknowledgeCommand, LocateFailedCommand, ConnectivityCommand,
-                 watch::PollerCommand>;
+                 poller::PollerCommand>;
 
 }  // namespace swimscope::session

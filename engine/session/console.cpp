@@ -5,10 +5,10 @@
 #include <map>
 #include <utility>
 
-#include "engine/base/key_text.h"
+#include "engine/base/key_parser.h"
 #include "engine/base/seed.h"
-#include "engine/session/console_watch.h"
-#include "engine/session/console_words.h"
+#include "engine/session/console_poller.h"
+#include "engine/session/console_tokenizer.h"
 #include "engine/session/limits.h"
 
 namespace swimscope::session {
@@ -89,7 +89,7 @@ Parsed parseMode(Arguments& arguments) {
         return line(SetModeCommand{});
     }
     const auto mode =
-        arguments.remaining() == 1 ? observe::parseAccessMode(arguments.take()) : std::nullopt;
+        arguments.remaining() == 1 ? events::parseAccessMode(arguments.take()) : std::nullopt;
     if (!mode) {
         return base::Error{base::phrase("contact is peek, tap or join")};
     }
@@ -277,7 +277,7 @@ Parsed parseKeys(Arguments& arguments) {
     return line(std::move(keys));
 }
 
-template <base::Result<watch::PollerCommand> (*Parse)(Arguments&)>
+template <base::Result<poller::PollerCommand> (*Parse)(Arguments&)>
 Parsed parsePollerCommand(Arguments& arguments) {
     auto command = Parse(arguments);
     if (!command) {

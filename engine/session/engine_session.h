@@ -7,8 +7,8 @@
 #include <thread>
 #include <utility>
 
+#include "engine/events/event_queue.h"
 #include "engine/net/loop.h"
-#include "engine/observe/mailbox.h"
 #include "engine/session/descriptors.h"
 #include "engine/session/limits.h"
 #include "engine/session/session.h"
@@ -23,7 +23,7 @@ class EngineSession : public Facade {
 public:
     EngineSession(Settings settings, std::function<void()> onWake)
         : m_engine(m_loop, std::move(settings),
-                   [this](observe::EventRecord report) { m_queue.put(std::move(report)); }),
+                   [this](events::EventRecord report) { m_queue.put(std::move(report)); }),
           m_queue(
               kEventQueueCapacity, kEventQueueBytes, [this] { return m_engine.memberListing(); },
               std::move(onWake)) {
@@ -43,7 +43,7 @@ public:
 
     swim::CommandId submit(SessionCommand command) override { return post(std::move(command)); }
 
-    bool take(observe::EventBatch& batch) override { return m_queue.take(batch); }
+    bool take(events::EventBatch& batch) override { return m_queue.take(batch); }
 
     /// Creates a session of type `Self`, binds its sockets and starts its thread. Fails if an
     /// address cannot be bound or the system lacks file descriptors, threads or entropy.
@@ -94,7 +94,7 @@ private:
 
     net::Loop m_loop;
     Engine m_engine;
-    observe::EventQueue m_queue;
+    events::EventQueue m_queue;
     std::atomic<swim::CommandId> m_lastId{0};
     std::thread m_thread;
 };

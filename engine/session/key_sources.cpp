@@ -1,6 +1,6 @@
 #include "engine/session/key_sources.h"
 
-#include "engine/base/key_text.h"
+#include "engine/base/key_parser.h"
 #include "engine/base/text_file.h"
 #include "engine/session/limits.h"
 

@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "engine/session/session.h"
-#include "engine/sim/cluster/link.h"
+#include "engine/sim/frame/lab_frame.h"
+#include "engine/sim/network/link.h"
 #include "engine/sim/timeline/lab_command.h"
-#include "engine/sim/timeline/lab_frame.h"
 #include "engine/swim/options.h"
 
 /// The lab: a cluster of real nodes on its own engine thread in which one can intervene, seen

@@ -5,12 +5,12 @@
 #include <string>
 #include <vector>
 
+#include "engine/apps/event.h"
 #include "engine/base/result.h"
-#include "engine/dialect/event.h"
-#include "engine/observe/batch.h"
+#include "engine/events/event_batch.h"
+#include "engine/poller/options.h"
 #include "engine/session/command.h"
 #include "engine/swim/options.h"
-#include "engine/watch/options.h"
 
 namespace swimscope::session {
 
@@ -23,7 +23,7 @@ public:
     /// Returns the command's id at once; the outcome is a report with that id.
     virtual swim::CommandId submit(SessionCommand command) = 0;
     /// Swaps what has been reported since the last call into `batch`; false when nothing has.
-    virtual bool take(observe::EventBatch& batch) = 0;
+    virtual bool take(events::EventBatch& batch) = 0;
 };
 
 /// What a live session with a real cluster needs to know: one value from the dialog, the profile or
@@ -78,7 +78,7 @@ struct LiveSettings {
     /// does.
     bool lookUpFailed = false;
     /// The last word on the watcher's limits.
-    std::function<void(watch::PollerOptions&)> tunePoller;
+    std::function<void(poller::PollerOptions&)> tunePoller;
 
     // What follows is for a member.
 
@@ -93,7 +93,7 @@ struct LiveSettings {
     /// encryption on in a running cluster.
     bool verifyIncoming = true;
     bool verifyOutgoing = true;
-    dialect::Tags tags;
+    apps::Tags tags;
     /// Sent unchanged, even if empty, and without the `swimscope` tag. At most 512 bytes.
     std::optional<base::Bytes> meta;
     /// Tags may make us a server of somebody's product: its agents then take us for one of theirs.

@@ -7,9 +7,9 @@
 
 #include <unistd.h>
 
-#include "engine/base/key_text.h"
+#include "engine/apps/app_protocol.h"
+#include "engine/base/key_parser.h"
 #include "engine/base/seed.h"
-#include "engine/dialect/dialect.h"
 #include "engine/session/limits.h"
 #include "engine/wire/limits.h"
 
@@ -54,12 +54,12 @@ base::Status checkMetadata(const LiveSettings& settings) {
             base::phrase("tags are written into the metadata: give tags or metadata, not both")};
     }
     if (auto reason = checkServerTags(
-            settings, settings.meta ? dialect::readTagsAsSerf(*settings.meta) : settings.tags)) {
+            settings, settings.meta ? apps::readTagsAsSerf(*settings.meta) : settings.tags)) {
         return base::Error{*std::move(reason)};
     }
     // With "auto" the tags must fit either encoding, because the application is not known yet.
     for (const char* detected : {"plain", "serf"}) {
-        const auto trial = dialect::makeAppProtocol(effectiveApp(settings, detected), {});
+        const auto trial = apps::makeAppProtocol(effectiveApp(settings, detected), {});
         if (base::Status status = trial->setTags(settings.tags); !status) {
             return status;
         }
@@ -202,8 +202,7 @@ base::Result<wire::Security> makeSecurity(const LiveSettings& settings) {
     return security;
 }
 
-std::optional<base::Phrase> checkServerTags(const LiveSettings& settings,
-                                            const dialect::Tags& tags) {
+std::optional<base::Phrase> checkServerTags(const LiveSettings& settings, const apps::Tags& tags) {
     const auto role = tags.find("role");
     if (role == tags.end() || settings.allowServerTags ||
         std::find(kServerRoles.begin(), kServerRoles.end(), role->second) == kServerRoles.end()) {
@@ -216,8 +215,7 @@ std::optional<base::Phrase> checkServerTags(const LiveSettings& settings,
 }
 
 std::optional<base::Phrase> catalogWarning(const LiveSettings& settings) {
-    const dialect::Tags tags =
-        settings.meta ? dialect::readTagsAsSerf(*settings.meta) : settings.tags;
+    const apps::Tags tags = settings.meta ? apps::readTagsAsSerf(*settings.meta) : settings.tags;
     const auto role = tags.find("role");
     if (role == tags.end() || role->second != "node" || effectiveApp(settings, "serf") != "serf") {
         return std::nullopt;
@@ -264,7 +262,7 @@ base::Bytes announcedVersions(const LiveSettings& settings) {
     }
     swim::Versions versions = swim::Options::preset(settings.timing).versions;
     versions.pCur = settings.protocolVersion;
-    versions.dCur = dialect::makeAppProtocol(effectiveApp(settings), {})->delegateVersion();
+    versions.dCur = apps::makeAppProtocol(effectiveApp(settings), {})->delegateVersion();
     const auto bytes = versions.bytes();
     return {bytes.begin(), bytes.end()};
 }

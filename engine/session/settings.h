@@ -54,8 +54,7 @@ base::Result<swim::Options> makeOptions(const LiveSettings& settings);
 base::Bytes announcedVersions(const LiveSettings& settings);
 
 /// Why these tags are refused: they would make us a server of somebody's product.
-std::optional<base::Phrase> checkServerTags(const LiveSettings& settings,
-                                            const dialect::Tags& tags);
+std::optional<base::Phrase> checkServerTags(const LiveSettings& settings, const apps::Tags& tags);
 
 /// Returns a warning if Consul would register the local node in its catalog (protocol.md
 /// 8.6). Depends only on the settings, so that it can be shown before any connection is made.

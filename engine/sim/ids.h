@@ -3,13 +3,13 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "engine/observe/report.h"
+#include "engine/events/event_record.h"
 
 namespace swimscope::sim {
 
 /// A host of a simulated cluster, counted from 1 in the order in which hosts were added; what its
 /// node says is reported under the same number.
-using HostId = observe::ObserverId;
+using HostId = events::ObserverId;
 
 inline constexpr HostId kNoHost = 0;
 

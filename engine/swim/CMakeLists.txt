@@ -1,1 +1,1 @@
-swimscope_add_layer(swim LINKS swimscope_wire swimscope_machine)
+swimscope_add_layer(swim LINKS swimscope_wire swimscope_io)

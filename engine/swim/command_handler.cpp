@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/swim/answer_address.h"
 #include "engine/swim/limits.h"
+#include "engine/swim/reply_address.h"
 #include "engine/wire/limits.h"
 #include "engine/wire/message_codec.h"
 

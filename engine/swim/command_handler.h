@@ -2,15 +2,15 @@
 
 #include <string>
 
-#include "engine/swim/broadcast_tickets.h"
-#include "engine/swim/claims.h"
-#include "engine/swim/exchanges.h"
-#include "engine/swim/gossip.h"
-#include "engine/swim/joins.h"
+#include "engine/swim/gossip/broadcast_tickets.h"
+#include "engine/swim/gossip/gossip.h"
+#include "engine/swim/membership/state_updater.h"
 #include "engine/swim/node_core.h"
 #include "engine/swim/payload_limits.h"
-#include "engine/swim/prober.h"
-#include "engine/swim/push_pull_schedule.h"
+#include "engine/swim/probe/prober.h"
+#include "engine/swim/stream/exchange_manager.h"
+#include "engine/swim/stream/join_manager.h"
+#include "engine/swim/stream/push_pull_scheduler.h"
 
 namespace swimscope::swim {
 

@@ -8,8 +8,8 @@
 
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
+#include "engine/base/localized_text.h"
 #include "engine/base/time.h"
-#include "engine/base/words.h"
 #include "engine/swim/member.h"
 
 /// Everything a node only tells. Every state change of every row is told exactly once.

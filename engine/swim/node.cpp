@@ -5,17 +5,17 @@
 
 #include "engine/base/memory.h"
 #include "engine/base/reuse.h"
-#include "engine/swim/broadcast_tickets.h"
-#include "engine/swim/claims.h"
 #include "engine/swim/command_handler.h"
-#include "engine/swim/exchanges.h"
-#include "engine/swim/gossip.h"
-#include "engine/swim/joins.h"
+#include "engine/swim/gossip/broadcast_tickets.h"
+#include "engine/swim/gossip/gossip.h"
+#include "engine/swim/membership/state_updater.h"
 #include "engine/swim/node_core.h"
 #include "engine/swim/packet_handler.h"
-#include "engine/swim/prober.h"
-#include "engine/swim/push_pull_schedule.h"
-#include "engine/swim/state_exchange.h"
+#include "engine/swim/probe/prober.h"
+#include "engine/swim/stream/exchange_manager.h"
+#include "engine/swim/stream/join_manager.h"
+#include "engine/swim/stream/push_pull_scheduler.h"
+#include "engine/swim/stream/state_exchange.h"
 
 namespace swimscope::swim {
 
@@ -149,7 +149,7 @@ void Node::Impl::handleTimer(const TimerKey& key) {
         case TimerKind::AppPing:
             return prober.handlePingTimeout(static_cast<std::uint32_t>(key.id));
         case TimerKind::Exchange:
-            return exchanges.handleTimeout(machine::ExchangeId{key.id});
+            return exchanges.handleTimeout(io::ExchangeId{key.id});
         case TimerKind::Ticket:
             return tickets.handleTimeout(key.id);
     }
@@ -222,7 +222,7 @@ void Node::takeEvents(std::vector<Event>& out) {
     out.swap(m_impl->core.events);
 }
 
-void Node::takeActions(std::vector<machine::Action>& out) {
+void Node::takeActions(std::vector<io::Action>& out) {
     out.clear();
     out.swap(m_impl->core.actions);
 }
@@ -296,33 +296,31 @@ void Node::datagram(base::Instant now, const base::Endpoint& from, base::BytesVi
     }
 }
 void Node::datagramFailed(base::Instant now, const base::Endpoint& to,
-                          const machine::NetworkError& error) {
+                          const io::NetworkError& error) {
     if (m_impl->core.started) {
         m_impl->handleInput(now, [&] { m_impl->prober.handleSendFailure(to, error); });
     }
 }
-void Node::streamOpened(base::Instant now, machine::ExchangeId id) {
+void Node::streamOpened(base::Instant now, io::ExchangeId id) {
     m_impl->handleInput(now, [&] { m_impl->exchanges.handleOpened(id); });
 }
-void Node::streamAccepted(base::Instant now, machine::ExchangeId id, const base::Endpoint& from) {
+void Node::streamAccepted(base::Instant now, io::ExchangeId id, const base::Endpoint& from) {
     m_impl->handleInput(now, [&] { m_impl->exchanges.handleAccepted(id, from); });
 }
-void Node::streamData(base::Instant now, machine::ExchangeId id, base::BytesView bytes) {
+void Node::streamData(base::Instant now, io::ExchangeId id, base::BytesView bytes) {
     m_impl->handleInput(now, [&] { m_impl->exchanges.handleData(id, bytes); });
 }
-void Node::streamPayload(base::Instant now, machine::ExchangeId id,
-                         const machine::PayloadRef& payload) {
+void Node::streamPayload(base::Instant now, io::ExchangeId id, const io::PayloadRef& payload) {
     m_impl->handleInput(now, [&] { m_impl->exchanges.handlePayload(id, payload); });
 }
-void Node::streamEnded(base::Instant now, machine::ExchangeId id) {
+void Node::streamEnded(base::Instant now, io::ExchangeId id) {
     m_impl->handleInput(now, [&] { m_impl->exchanges.handleEnded(id); });
 }
-void Node::streamFailed(base::Instant now, machine::ExchangeId id,
-                        const machine::NetworkError& error) {
+void Node::streamFailed(base::Instant now, io::ExchangeId id, const io::NetworkError& error) {
     m_impl->handleInput(now, [&] { m_impl->exchanges.handleFailed(id, error); });
 }
-void Node::resolved(base::Instant now, machine::ResolveId id,
-                    std::span<const base::Endpoint> addresses, const base::LocalizedText& reason) {
+void Node::resolved(base::Instant now, io::ResolveId id, std::span<const base::Endpoint> addresses,
+                    const base::LocalizedText& reason) {
     m_impl->handleInput(now, [&] { m_impl->joins.handleResolved(id, addresses, reason); });
 }
 void Node::expire(base::Instant now) {

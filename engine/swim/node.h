@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/machine/machine.h"
+#include "engine/io/state_machine.h"
 #include "engine/swim/command.h"
 #include "engine/swim/counters.h"
 #include "engine/swim/delegate.h"
@@ -41,9 +41,9 @@ struct TimerSnapshot {
 };
 
 /// One memberlist member as a machine: membership, SWIM failure detector with Lifeguard, gossip,
-/// push/pull. See machine::StateMachine for how it is driven; protocol.md sections 4 to 7 are its
-/// rules. It is one class because a member's inputs, from packets to commands, act on one state.
-class Node final : public machine::StateMachine {
+/// push/pull. See io::StateMachine for how it is driven; protocol.md sections 4 to 7 are its rules.
+/// It is one class because a member's inputs, from packets to commands, act on one state.
+class Node final : public io::StateMachine {
 public:
     /// `options` must have passed validate(). `delegate` outlives the node. `seed` decides every
     /// random choice and every cipher nonce. Nodes of one thread may share `pools`; without them
@@ -88,22 +88,19 @@ public:
 
     void datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) override;
     void datagramFailed(base::Instant now, const base::Endpoint& to,
-                        const machine::NetworkError& error) override;
-    void streamOpened(base::Instant now, machine::ExchangeId id) override;
-    void streamAccepted(base::Instant now, machine::ExchangeId id,
-                        const base::Endpoint& from) override;
-    void streamData(base::Instant now, machine::ExchangeId id, base::BytesView bytes) override;
-    void streamPayload(base::Instant now, machine::ExchangeId id,
-                       const machine::PayloadRef& payload) override;
-    void streamEnded(base::Instant now, machine::ExchangeId id) override;
-    void streamFailed(base::Instant now, machine::ExchangeId id,
-                      const machine::NetworkError& error) override;
-    void resolved(base::Instant now, machine::ResolveId id,
-                  std::span<const base::Endpoint> addresses,
+                        const io::NetworkError& error) override;
+    void streamOpened(base::Instant now, io::ExchangeId id) override;
+    void streamAccepted(base::Instant now, io::ExchangeId id, const base::Endpoint& from) override;
+    void streamData(base::Instant now, io::ExchangeId id, base::BytesView bytes) override;
+    void streamPayload(base::Instant now, io::ExchangeId id,
+                       const io::PayloadRef& payload) override;
+    void streamEnded(base::Instant now, io::ExchangeId id) override;
+    void streamFailed(base::Instant now, io::ExchangeId id, const io::NetworkError& error) override;
+    void resolved(base::Instant now, io::ResolveId id, std::span<const base::Endpoint> addresses,
                   const base::LocalizedText& reason) override;
     void expire(base::Instant now) override;
     std::optional<base::Instant> deadline() const override;
-    void takeActions(std::vector<machine::Action>& out) override;
+    void takeActions(std::vector<io::Action>& out) override;
 
     /// For a driver of so many nodes that none is in the processor's cache when its turn comes:
     /// begins to fetch what the next input will touch. What one step fetches the next reads, to

@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "engine/swim/answer_address.h"
 #include "engine/swim/limits.h"
+#include "engine/swim/reply_address.h"
 
 namespace swimscope::swim {
 

@@ -9,16 +9,16 @@
 
 #include "engine/base/random.h"
 #include "engine/base/time.h"
-#include "engine/machine/action.h"
-#include "engine/machine/failure.h"
-#include "engine/machine/timer_table.h"
-#include "engine/swim/awareness.h"
+#include "engine/io/action.h"
+#include "engine/io/failure.h"
+#include "engine/io/timer_table.h"
 #include "engine/swim/command.h"
 #include "engine/swim/counters.h"
 #include "engine/swim/delegate.h"
 #include "engine/swim/event.h"
-#include "engine/swim/member_table.h"
+#include "engine/swim/membership/member_table.h"
 #include "engine/swim/options.h"
+#include "engine/swim/probe/awareness.h"
 #include "engine/wire/security.h"
 
 namespace swimscope::swim {
@@ -82,10 +82,10 @@ struct NodeCore {
     Awareness awareness;
     /// Of the pools, which the table holds.
     ScratchBuffers& buffers;
-    machine::TimerTable<TimerKey> timers;
+    io::TimerTable<TimerKey> timers;
     Counters counters;
     std::vector<Event> events;
-    std::vector<machine::Action> actions;
+    std::vector<io::Action> actions;
 
     /// Of the input in hand.
     base::Instant now{};

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "engine/swim/answer_address.h"
+#include "engine/swim/reply_address.h"
 #include "engine/wire/fast_decode.h"
 #include "engine/wire/message_codec.h"
 

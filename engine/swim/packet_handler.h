@@ -2,10 +2,10 @@
 
 #include <span>
 
-#include "engine/swim/claims.h"
-#include "engine/swim/gossip.h"
+#include "engine/swim/gossip/gossip.h"
+#include "engine/swim/membership/state_updater.h"
 #include "engine/swim/node_core.h"
-#include "engine/swim/prober.h"
+#include "engine/swim/probe/prober.h"
 #include "engine/wire/packet_codec.h"
 
 namespace swimscope::swim {

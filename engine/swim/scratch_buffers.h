@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "engine/base/bytes.h"
-#include "engine/swim/broadcast_queue.h"
+#include "engine/swim/gossip/broadcast_queue.h"
 #include "engine/wire/message.h"
 #include "engine/wire/message_codec.h"
 #include "engine/wire/packet_codec.h"

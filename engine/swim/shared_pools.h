@@ -3,7 +3,7 @@
 #include <memory>
 #include <vector>
 
-#include "engine/swim/identity_pool.h"
+#include "engine/swim/membership/identity_pool.h"
 #include "engine/swim/scratch_buffers.h"
 #include "engine/swim/shared_bytes.h"
 

@@ -3,7 +3,7 @@
 #include <optional>
 
 #include "engine/base/bytes.h"
-#include "engine/base/sentence.h"
+#include "engine/base/phrase.h"
 
 namespace swimscope::wire {
 

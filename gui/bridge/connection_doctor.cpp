@@ -4,8 +4,8 @@
 #include <variant>
 
 #include "gui/bridge/settings_mapping.h"
-#include "gui/models/engine_text.h"
-#include "gui/models/text_format.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
 
@@ -15,12 +15,12 @@ constexpr int kDrainIntervalMs = 50;
 /// More seeds than these tell nothing new about a cluster.
 constexpr std::size_t kMaxCheckedSeeds = 8;
 
-watch::CheckEndpoint makeCheckCommand(const std::string& seed, bool joins) {
+poller::CheckEndpoint makeCheckCommand(const std::string& seed, bool joins) {
     // A member's seed may name who is expected there: NAME/HOST:PORT.
     const auto slash = seed.find('/');
     return slash == std::string::npos
-               ? watch::CheckEndpoint{seed, {}, joins}
-               : watch::CheckEndpoint{seed.substr(slash + 1), seed.substr(0, slash), joins};
+               ? poller::CheckEndpoint{seed, {}, joins}
+               : poller::CheckEndpoint{seed.substr(slash + 1), seed.substr(0, slash), joins};
 }
 
 }  // namespace
@@ -44,7 +44,7 @@ QString ConnectionDoctor::check(const ConnectionSettings& settings) {
     liveSettings.bind.clear();
     if (!std::exchange(liveSettings.advertise, {}).empty()) {
         // Who has a way in of its own has it for the port of its node alone.
-        liveSettings.tunePoller = [](watch::PollerOptions& options) { options.self.reset(); };
+        liveSettings.tunePoller = [](poller::PollerOptions& options) { options.self.reset(); };
     }
     // What is known of the cluster is kept by the session that runs beside this.
     liveSettings.stateFile.clear();
@@ -64,7 +64,7 @@ QString ConnectionDoctor::check(const ConnectionSettings& settings) {
     m_session = *std::move(session);
     for (const std::string& seed : seeds) {
         const auto id = m_session->submit(session::SessionCommand{
-            watch::PollerCommand{makeCheckCommand(seed, settings.mode == AccessMode::Join)}});
+            poller::PollerCommand{makeCheckCommand(seed, settings.mode == AccessMode::Join)}});
         m_seedIndexes[id] = m_diagnoses.size();
         m_diagnoses.emplace_back();
     }
@@ -88,9 +88,9 @@ void ConnectionDoctor::drain() {
         return;
     }
     const int before = m_pendingCount;
-    for (const observe::EventRecord& record : std::exchange(m_batch.records, {})) {
+    for (const events::EventRecord& record : std::exchange(m_batch.records, {})) {
         const auto* nodeEvent = std::get_if<swim::Event>(&record.event);
-        if (const auto* found = std::get_if<observe::EndpointDiagnosed>(&record.event)) {
+        if (const auto* found = std::get_if<events::EndpointDiagnosed>(&record.event)) {
             if (const auto entry = m_seedIndexes.find(found->id); entry != m_seedIndexes.end()) {
                 m_diagnoses[entry->second] = *found->finding;
             }

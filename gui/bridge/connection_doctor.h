@@ -6,9 +6,9 @@
 #include <map>
 #include <memory>
 
-#include "engine/diagnosis/contact_finding.h"
+#include "engine/diagnosis/endpoint/endpoint_diagnosis.h"
 #include "engine/session/session.h"
-#include "gui/models/connection_settings.h"
+#include "gui/models/connection/connection_settings.h"
 
 namespace swimscope::gui {
 
@@ -38,7 +38,7 @@ private:
 
     QTimer m_timer;
     std::unique_ptr<session::Session> m_session;
-    observe::EventBatch m_batch;
+    events::EventBatch m_batch;
     /// The place of each seed under way by the command that asks.
     std::map<swim::CommandId, std::size_t> m_seedIndexes;
     diagnosis::EndpointDiagnoses m_diagnoses;

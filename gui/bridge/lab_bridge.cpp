@@ -4,8 +4,8 @@
 #include <QPointer>
 #include <utility>
 
-#include "gui/models/engine_text.h"
-#include "gui/models/text_format.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
 

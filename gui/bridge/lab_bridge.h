@@ -5,7 +5,7 @@
 #include <set>
 
 #include "engine/session/lab.h"
-#include "gui/models/lab_model.h"
+#include "gui/models/lab/lab_model.h"
 
 namespace swimscope::gui {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <array>
 
-#include "engine/dialect/dialect.h"
-#include "gui/models/text_format.h"
+#include "engine/apps/app_protocol.h"
+#include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
 
@@ -23,7 +23,7 @@ struct Listing {
 using Row = std::array<QString, 5>;
 
 Row makeListingRow(const swim::Member& member) {
-    const auto tags = dialect::readTags(member.identity->meta());
+    const auto tags = apps::readTags(member.identity->meta());
     return {TextFormat::nodeName(member.name()),
             TextFormat::text(member.identity->address().toString()),
             TextFormat::stateLabel(member.state), QString::number(member.incarnation),

@@ -9,8 +9,8 @@
 #include "engine/session/settings.h"
 #include "gui/bridge/member_listing.h"
 #include "gui/bridge/settings_mapping.h"
-#include "gui/models/engine_text.h"
-#include "gui/models/text_format.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
 
@@ -93,7 +93,7 @@ SessionBridge::SessionBridge(SessionFactory factory, QObject* parent)
             m_nodes.setLabTime(m_lab.frame().now);
         }
     });
-    const auto nameOf = [this](observe::ObserverId host) { return m_lab.nodeName(host); };
+    const auto nameOf = [this](events::ObserverId host) { return m_lab.nodeName(host); };
     m_events.setObserverNames(nameOf);
     m_messages.setObserverNames(nameOf);
 }
@@ -223,7 +223,7 @@ void SessionBridge::ping(const QString& node) {
 
 void SessionBridge::pollNow() {
     // A sweep without seeds is the session's own: from its seeds, and on in its interval.
-    submit(session::SessionCommand{watch::PollerCommand{watch::PollCluster{}}});
+    submit(session::SessionCommand{poller::PollerCommand{poller::PollCluster{}}});
 }
 
 void SessionBridge::setAccessMode(AccessMode mode) {
@@ -331,7 +331,7 @@ void SessionBridge::fillFeed() {
     }
 }
 
-void SessionBridge::applyEvents(const std::vector<observe::EventRecord>& records) {
+void SessionBridge::applyEvents(const std::vector<events::EventRecord>& records) {
     m_nodes.apply(records);
     m_events.apply(records);
     m_messages.apply(records);
@@ -339,13 +339,13 @@ void SessionBridge::applyEvents(const std::vector<observe::EventRecord>& records
     m_findings.apply(records);
     m_connectivity.apply(records);
     m_status.apply(records);
-    for (const observe::EventRecord& record : records) {
+    for (const events::EventRecord& record : records) {
         handleEvent(record);
     }
     Q_EMIT updated();
 }
 
-void SessionBridge::handleEvent(const observe::EventRecord& record) {
+void SessionBridge::handleEvent(const events::EventRecord& record) {
     if (record.observer != 0) {
         return;
     }
@@ -354,7 +354,7 @@ void SessionBridge::handleEvent(const observe::EventRecord& record) {
             m_labBridge.handleResult(*result);
             printResult(*result);
         }
-    } else if (const auto* listing = std::get_if<observe::MemberListing>(&record.event)) {
+    } else if (const auto* listing = std::get_if<events::MemberListing>(&record.event)) {
         if (m_consoleCommands.count(listing->id) > 0) {
             m_console.add(ConsoleModel::Output, formatMemberList(listing->members));
         }

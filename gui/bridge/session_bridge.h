@@ -12,20 +12,20 @@
 
 #include "engine/base/result.h"
 #include "engine/session/session.h"
+#include "gui/bridge/event_feed.h"
 #include "gui/bridge/lab_bridge.h"
-#include "gui/bridge/report_feed.h"
 #include "gui/bridge/task_runner.h"
-#include "gui/models/beliefs_model.h"
-#include "gui/models/connection_settings.h"
-#include "gui/models/console_model.h"
-#include "gui/models/event_log_model.h"
-#include "gui/models/findings_model.h"
-#include "gui/models/lab_model.h"
-#include "gui/models/links_model.h"
-#include "gui/models/message_log_model.h"
-#include "gui/models/node_table_model.h"
-#include "gui/models/outgoing_message.h"
-#include "gui/models/session_status.h"
+#include "gui/models/connection/connection_settings.h"
+#include "gui/models/connection/outgoing_message.h"
+#include "gui/models/connectivity/connectivity_model.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/models/logs/console_model.h"
+#include "gui/models/logs/event_log_model.h"
+#include "gui/models/logs/message_log_model.h"
+#include "gui/models/member_views/member_views_model.h"
+#include "gui/models/nodes/node_table_model.h"
+#include "gui/models/status/findings_model.h"
+#include "gui/models/status/session_status.h"
 
 namespace swimscope::gui {
 
@@ -100,8 +100,8 @@ private:
     /// One turn: takes what has been reported, and shows a slice of it.
     void drain();
     void fillFeed();
-    void applyEvents(const std::vector<observe::EventRecord>& records);
-    void handleEvent(const observe::EventRecord& record);
+    void applyEvents(const std::vector<events::EventRecord>& records);
+    void handleEvent(const events::EventRecord& record);
     void printResult(const swim::CommandResult& result);
     void runConsoleCommand(session::SessionCommand command);
     swim::CommandId submit(session::SessionCommand command);

@@ -5,8 +5,8 @@
 #include <optional>
 
 #include "engine/session/settings.h"
-#include "gui/models/engine_text.h"
-#include "gui/models/text_format.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
 

@@ -3,7 +3,7 @@
 #include "engine/base/result.h"
 #include "engine/session/lab.h"
 #include "engine/session/session.h"
-#include "gui/models/connection_settings.h"
+#include "gui/models/connection/connection_settings.h"
 
 namespace swimscope::gui {
 

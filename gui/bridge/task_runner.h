@@ -7,7 +7,7 @@
 #include <mutex>
 #include <thread>
 
-#include "gui/models/tasks.h"
+#include "gui/models/common/task_executor.h"
 
 namespace swimscope::gui {
 

@@ -21,9 +21,9 @@
 #include "gui/lab/runs/dissemination_view.h"
 #include "gui/lab/space_time/space_time_view.h"
 #include "gui/lab/timeline/time_bar.h"
-#include "gui/models/lab_model.h"
-#include "gui/views/widget_kit.h"
-#include "gui/views/zoom.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

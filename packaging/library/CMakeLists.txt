@@ -6,7 +6,7 @@ find_package(OpenSSL REQUIRED)
 find_package(Threads REQUIRED)
 find_package(ZLIB REQUIRED)
 
-set(layers base machine wire swim net cluster)
+set(layers base io wire swim net cluster)
 set(include ${PROJECT_BINARY_DIR}/include)
 
 # The static library may be linked into a plugin.
@@ -42,7 +42,7 @@ target_link_libraries(swimscope_node_api INTERFACE swimscope_library)
 
 set(headers)
 foreach(layer ${layers})
-  file(GLOB found CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/engine/${layer}/*.h)
+  file(GLOB_RECURSE found CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/engine/${layer}/*.h)
   list(APPEND headers ${found})
 endforeach()
 configure_file(version.h.in ${include}/swimscope/version.h @ONLY)

@@ -13,7 +13,7 @@ if(SWIMSCOPE_BENCH)
       target_link_libraries(${name} PRIVATE swimscope_models)
     endif()
     # Highest layer first, because a static library must precede its dependencies.
-    foreach(layer session record sim net observe diagnosis dialect proto watch swim machine wire base)
+    foreach(layer session record sim net events diagnosis apps poller swim io wire base)
       if(TARGET swimscope_${layer})
         target_link_libraries(${name} PRIVATE swimscope_${layer})
       endif()
@@ -29,8 +29,8 @@ endif()
 
 # Lab performance measurements, which run the lab's widgets on a real session.
 if(SWIMSCOPE_BENCH AND TARGET swimscope_lab)
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/lab_figures*.cpp)
-  add_executable(lab_figures ${sources})
-  target_link_libraries(lab_figures PRIVATE swimscope_options swimscope_lab swimscope_bridge
+  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/lab/*.cpp)
+  add_executable(lab_bench ${sources})
+  target_link_libraries(lab_bench PRIVATE swimscope_options swimscope_lab swimscope_bridge
     swimscope_session)
 endif()

@@ -6,7 +6,7 @@
 
 #include <benchmark/benchmark.h>
 
-#include "engine/diagnosis/cluster_record.h"
+#include "engine/diagnosis/analyzer.h"
 
 namespace {
 
@@ -36,23 +36,23 @@ std::vector<wire::IdentityRef> records(std::size_t members = kMembers) {
 }
 
 /// `observer`'s table; of every hundredth member it says something else at each `turn`.
-watch::FetchSucceeded makeFetchEvent(
+poller::FetchSucceeded makeFetchEvent(
     const std::vector<wire::IdentityRef>& all, std::size_t observer, std::size_t turn,
-    watch::ReportedState changedState = watch::ReportedState::Alive) {
-    auto view = std::make_shared<watch::MemberView>();
+    poller::ReportedState changedState = poller::ReportedState::Alive) {
+    auto view = std::make_shared<poller::MemberView>();
     view->observer = memberName(observer);
     view->address = memberAddress(observer);
     view->requestedAt = view->receivedAt = base::Instant{} + std::chrono::seconds(turn + 1);
     for (std::size_t i = 0; i < all.size(); ++i) {
         const bool changes = i % 100 == 7;
         view->rows.edit().push_back({all[i], static_cast<std::uint32_t>(changes ? turn + 1 : 1),
-                                     changes ? changedState : watch::ReportedState::Alive});
+                                     changes ? changedState : poller::ReportedState::Alive});
     }
     return {std::move(view)};
 }
 
 void fill(diagnosis::Analyzer& analyzer, const std::vector<wire::IdentityRef>& all,
-          watch::ReportedState changedState = watch::ReportedState::Alive) {
+          poller::ReportedState changedState = poller::ReportedState::Alive) {
     for (std::size_t observer = 0; observer < kMembers; ++observer) {
         analyzer.handle(base::Instant{} + 1s, makeFetchEvent(all, observer, 0, changedState));
     }
@@ -62,7 +62,7 @@ void HandleViewWithTenChanges(benchmark::State& state) {
     const auto all = records();
     diagnosis::Analyzer analyzer;
     fill(analyzer, all);
-    const watch::PollerEvent tables[] = {makeFetchEvent(all, 5, 1), makeFetchEvent(all, 5, 2)};
+    const poller::PollerEvent tables[] = {makeFetchEvent(all, 5, 1), makeFetchEvent(all, 5, 2)};
     std::size_t turn = 0;
     for (auto _ : state) {
         analyzer.handle(base::Instant{} + 5s, tables[++turn % 2]);
@@ -74,7 +74,7 @@ void EvaluateAfterOneView(benchmark::State& state) {
     const auto all = records();
     diagnosis::Analyzer analyzer;
     fill(analyzer, all);
-    const watch::PollerEvent tables[] = {makeFetchEvent(all, 5, 1), makeFetchEvent(all, 5, 2)};
+    const poller::PollerEvent tables[] = {makeFetchEvent(all, 5, 1), makeFetchEvent(all, 5, 2)};
     std::size_t turn = 0;
     for (auto _ : state) {
         analyzer.handle(base::Instant{} + 5s, tables[++turn % 2]);
@@ -87,9 +87,9 @@ BENCHMARK(EvaluateAfterOneView)->Unit(benchmark::kMillisecond);
 void EvaluateWithTenDead(benchmark::State& state) {
     const auto all = records();
     diagnosis::Analyzer analyzer;
-    fill(analyzer, all, watch::ReportedState::Dead);
-    const watch::PollerEvent tables[] = {makeFetchEvent(all, 5, 1, watch::ReportedState::Dead),
-                                         makeFetchEvent(all, 5, 2, watch::ReportedState::Dead)};
+    fill(analyzer, all, poller::ReportedState::Dead);
+    const poller::PollerEvent tables[] = {makeFetchEvent(all, 5, 1, poller::ReportedState::Dead),
+                                          makeFetchEvent(all, 5, 2, poller::ReportedState::Dead)};
     std::size_t turn = 0;
     for (auto _ : state) {
         analyzer.handle(base::Instant{} + 5s, tables[++turn % 2]);
@@ -103,14 +103,14 @@ void EvaluatePartition(benchmark::State& state) {
     const auto all = records();
     diagnosis::Analyzer analyzer;
     for (std::size_t observer = 0; observer < kMembers; ++observer) {
-        const watch::FetchSucceeded whole = makeFetchEvent(all, observer, 0);
-        auto view = std::make_shared<watch::MemberView>(*whole.view);
+        const poller::FetchSucceeded whole = makeFetchEvent(all, observer, 0);
+        auto view = std::make_shared<poller::MemberView>(*whole.view);
         for (std::size_t i = 0; i < kMembers; ++i) {
             if (i % 2 != observer % 2) {
-                view->rows.edit()[i].state = watch::ReportedState::Dead;
+                view->rows.edit()[i].state = poller::ReportedState::Dead;
             }
         }
-        analyzer.handle(base::Instant{} + 1s, watch::FetchSucceeded{std::move(view)});
+        analyzer.handle(base::Instant{} + 1s, poller::FetchSucceeded{std::move(view)});
     }
     base::Instant now = base::Instant{} + 5s;
     for (auto _ : state) {
@@ -123,7 +123,7 @@ BENCHMARK(EvaluatePartition)->Unit(benchmark::kMillisecond);
 /// Our own node's table is all that there is, and two hundred do not answer.
 void joinMany(diagnosis::Analyzer& analyzer, const std::vector<wire::IdentityRef>& all) {
     analyzer.setLocalName(memberName(0));
-    watch::PollProgress round;
+    poller::PollProgress round;
     round.done = true;
     round.interval = 5s;
     analyzer.handle(base::Instant{}, makeFetchEvent({all.front()}, 0, 0));
@@ -131,9 +131,9 @@ void joinMany(diagnosis::Analyzer& analyzer, const std::vector<wire::IdentityRef
     analyzer.evaluate(base::Instant{});
     analyzer.handle(base::Instant{} + 1s, makeFetchEvent(all, 0, 0));
     for (std::size_t i = 1; i <= 200; ++i) {
-        analyzer.handle(base::Instant{} + 1s, watch::FetchFailed{memberAddress(i), memberName(i),
-                                                                 base::verbatim("no answer"),
-                                                                 watch::FetchError::Refused});
+        analyzer.handle(base::Instant{} + 1s, poller::FetchFailed{memberAddress(i), memberName(i),
+                                                                  base::verbatim("no answer"),
+                                                                  poller::FetchError::Refused});
     }
 }
 

@@ -7,7 +7,7 @@
 
 #include <benchmark/benchmark.h>
 
-#include "gui/models/node_table_model.h"
+#include "gui/models/nodes/node_table_model.h"
 
 namespace {
 
@@ -32,10 +32,10 @@ public:
             m_records.push_back(std::move(record));
         }
     }
-    using StateFunction = std::function<watch::ReportedState(std::size_t member)>;
-    std::vector<observe::EventRecord> makeViewEvents(std::size_t observer,
-                                                     const StateFunction& stateFor) {
-        auto view = std::make_shared<watch::MemberView>();
+    using StateFunction = std::function<poller::ReportedState(std::size_t member)>;
+    std::vector<events::EventRecord> makeViewEvents(std::size_t observer,
+                                                    const StateFunction& stateFor) {
+        auto view = std::make_shared<poller::MemberView>();
         view->observer = m_records[observer]->name();
         view->address = m_records[observer]->address();
         for (std::size_t i = 0; i < m_records.size(); ++i) {
@@ -43,10 +43,10 @@ public:
         }
         m_now += std::chrono::milliseconds(5);
         view->requestedAt = view->receivedAt = m_now;
-        observe::EventRecord record;
+        events::EventRecord record;
         record.instant = m_now;
         record.wallTime = std::chrono::system_clock::time_point(m_now.time_since_epoch());
-        record.event = watch::PollerEvent(watch::FetchSucceeded{std::move(view)});
+        record.event = poller::PollerEvent(poller::FetchSucceeded{std::move(view)});
         return {std::move(record)};
     }
 
@@ -76,8 +76,8 @@ void applyViews(benchmark::State& state) {
     const auto feed = [&](std::size_t observer, std::vector<double>& into) {
         const std::size_t shift = turn++ * 7;
         const auto records = cluster.makeViewEvents(observer, [&](std::size_t i) {
-            return (i + shift) % 1009 < changing ? watch::ReportedState::Suspect
-                                                 : watch::ReportedState::Alive;
+            return (i + shift) % 1009 < changing ? poller::ReportedState::Suspect
+                                                 : poller::ReportedState::Alive;
         });
         const auto begin = std::chrono::steady_clock::now();
         model.apply(records);
@@ -115,7 +115,7 @@ void ticks(benchmark::State& state) {
     gui::NodeTableModel model;
     for (std::size_t observer = 0; observer < 100; ++observer) {
         model.apply(cluster.makeViewEvents(
-            observer, [](std::size_t) { return watch::ReportedState::Alive; }));
+            observer, [](std::size_t) { return poller::ReportedState::Alive; }));
     }
     model.sort(gui::NodeTableModel::LastSeen, Qt::AscendingOrder);
     if (state.range(1) != 0) {

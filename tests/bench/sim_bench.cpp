@@ -4,7 +4,7 @@
 #include <malloc.h>
 
 #include "engine/base/random.h"
-#include "engine/sim/checks/adversary.h"
+#include "engine/sim/checks/chaos_runner.h"
 #include "engine/sim/checks/invariant_checker.h"
 #include "engine/sim/cluster/cluster.h"
 #include "engine/sim/timeline/timeline.h"

@@ -5,7 +5,7 @@
 
 #include <benchmark/benchmark.h>
 
-#include "engine/swim/broadcast_queue.h"
+#include "engine/swim/gossip/broadcast_queue.h"
 #include "engine/swim/node.h"
 #include "engine/wire/message_codec.h"
 #include "engine/wire/packet_codec.h"
@@ -50,7 +50,7 @@ struct BenchNode {
         node->takeActions(actions);
     }
     std::vector<Event> events;
-    std::vector<machine::Action> actions;
+    std::vector<io::Action> actions;
 };
 
 /// A packet of fifteen alives, as gossip carries them.
@@ -132,7 +132,7 @@ void mergeNothingNew(benchmark::State& state) {
     const base::Bytes request = wire::encodePushPull(false, nodes, {});
     std::uint64_t stream = 0;
     for (auto _ : state) {
-        const machine::ExchangeId id{stream += 2};
+        const io::ExchangeId id{stream += 2};
         receiver.node->streamAccepted(receiver.now, id, kPeer);
         receiver.node->streamData(receiver.now, id, request);
         receiver.node->takeActions(receiver.actions);

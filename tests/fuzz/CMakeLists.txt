@@ -4,8 +4,8 @@ set(fuzz_targets packet stream node watch answer file)
 set(packet_needs swimscope_wire)
 set(stream_needs swimscope_wire)
 set(node_needs swimscope_swim)
-set(watch_needs swimscope_watch)
-set(answer_needs swimscope_dialect swimscope_watch)
+set(watch_needs swimscope_poller)
+set(answer_needs swimscope_apps swimscope_poller)
 set(file_needs swimscope_session)
 set(replay_main ${CMAKE_CURRENT_SOURCE_DIR}/replay_main.cpp)
 
@@ -32,8 +32,8 @@ if(SWIMSCOPE_FUZZ)
     target_link_options(${target}_fuzz PRIVATE -fsanitize=fuzzer)
   endforeach()
   # Instrument the code under test for coverage. The options propagate to dependent targets.
-  foreach(library swimscope_base swimscope_wire swimscope_swim swimscope_watch
-          swimscope_dialect swimscope_proto swimscope_diagnosis swimscope_sim swimscope_session)
+  foreach(library swimscope_base swimscope_wire swimscope_swim swimscope_poller
+          swimscope_apps swimscope_diagnosis swimscope_sim swimscope_session)
     target_compile_options(${library} PUBLIC -fsanitize=address,fuzzer-no-link)
     target_link_options(${library} PUBLIC -fsanitize=address)
   endforeach()

@@ -1,7 +1,7 @@
-#include "engine/dialect/dialect.h"
-#include "engine/dialect/peek_state.h"
-#include "engine/watch/answer.h"
-#include "engine/watch/limits.h"
+#include "engine/apps/app_protocol.h"
+#include "engine/apps/user_state.h"
+#include "engine/poller/fetch/fetch_response.h"
+#include "engine/poller/limits.h"
 #include "tests/fuzz/fuzz_security.h"
 
 /// A member's table as a watcher reads it, with all that its application put into it: rows,
@@ -11,23 +11,23 @@ namespace {
 
 void readState(base::BytesView state) {
     for (const std::string_view protocol : {"auto", "serf", "alertmanager", "plain"}) {
-        const dialect::UserState read = dialect::decodeUserState(state, protocol);
-        if (const auto* serf = std::get_if<dialect::SerfPushPull>(&read)) {
-            require(dialect::recentEvents(*serf).size() <= state.size());
+        const apps::UserState read = apps::decodeUserState(state, protocol);
+        if (const auto* serf = std::get_if<apps::SerfPushPull>(&read)) {
+            require(apps::recentEvents(*serf).size() <= state.size());
         }
     }
 }
 
 void readMemberList(base::BytesView body) {
-    static watch::IdentityCache identities;
-    const watch::FetchResponse response = watch::parseFetchResponse(body, identities, 7946);
+    static poller::IdentityCache identities;
+    const poller::FetchResponse response = poller::parseFetchResponse(body, identities, 7946);
     require(response.partial == !response.reason.empty());
     for (std::size_t i = 0; i < response.rows.size(); ++i) {
         const wire::Identity& record = *response.rows[i].identity;
-        require(record.name().size() <= watch::kMaxNameBytes);
+        require(record.name().size() <= poller::kMaxNameBytes);
         require(i == 0 || response.rows[i - 1].name() < record.name());
-        require(dialect::readTags(record.meta()).size() <= record.meta().size());
-        require(dialect::displayableMeta(record.meta()).size() <= record.meta().size());
+        require(apps::readTags(record.meta()).size() <= record.meta().size());
+        require(apps::displayableMeta(record.meta()).size() <= record.meta().size());
     }
     readState(response.userState);
 }

@@ -1,6 +1,6 @@
 #include "engine/base/bytes.h"
-#include "engine/base/key_text.h"
-#include "engine/diagnosis/saved_record.h"
+#include "engine/base/key_parser.h"
+#include "engine/diagnosis/state_file.h"
 #include "engine/session/console.h"
 #include "engine/sim/script/script.h"
 #include "engine/sim/timeline/run_text.h"

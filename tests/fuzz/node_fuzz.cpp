@@ -67,7 +67,7 @@ public:
                 return resolve();
             case 9:
                 m_node->datagramFailed(m_now, makeEndpoint(m_input.below(5)),
-                                       {machine::Failure::Unreachable, base::verbatim("no route")});
+                                       {io::Failure::Unreachable, base::verbatim("no route")});
                 return drain();
             case 10:
                 return advanceTime(base::Duration(1ms) * m_input.word());
@@ -79,14 +79,14 @@ public:
 private:
     void drain() {
         m_node->takeActions(m_actions);
-        for (const machine::Action& action : m_actions) {
+        for (const io::Action& action : m_actions) {
             m_oracle.check(action);
-            if (const auto* open = std::get_if<machine::OpenStream>(&action)) {
+            if (const auto* open = std::get_if<io::OpenStream>(&action)) {
                 m_dialed.push_back(open->id);
-            } else if (const auto* close = std::get_if<machine::CloseStream>(&action)) {
+            } else if (const auto* close = std::get_if<io::CloseStream>(&action)) {
                 std::erase(m_dialed, close->id);
                 std::erase(m_opened, close->id);
-            } else if (const auto* request = std::get_if<machine::Resolve>(&action)) {
+            } else if (const auto* request = std::get_if<io::Resolve>(&action)) {
                 m_lookups.push_back(request->id);
             }
         }
@@ -201,25 +201,25 @@ private:
         }
     }
     /// In two pieces, so that each boundary is met.
-    void feed(machine::ExchangeId id, const base::Bytes& bytes) {
+    void feed(io::ExchangeId id, const base::Bytes& bytes) {
         const std::size_t cut = bytes.empty() ? 0 : m_input.word() % bytes.size();
         m_node->streamData(m_now, id, base::BytesView(bytes).first(cut));
         drain();
         m_node->streamData(m_now, id, base::BytesView(bytes).subspan(cut));
         drain();
     }
-    void end(machine::ExchangeId id) {
+    void end(io::ExchangeId id) {
         if (m_input.flag()) {
             m_node->streamEnded(m_now, id);
         } else {
-            m_node->streamFailed(
-                m_now, id, {machine::Failure::Reset, base::verbatim("connection reset by peer")});
+            m_node->streamFailed(m_now, id,
+                                 {io::Failure::Reset, base::verbatim("connection reset by peer")});
             m_oracle.streamFailed(id);
         }
         drain();
     }
     void acceptStream() {
-        const machine::ExchangeId id{m_accepted += 2};
+        const io::ExchangeId id{m_accepted += 2};
         m_oracle.accepted(id);
         m_node->streamAccepted(m_now, id, makeEndpoint(m_input.below(5)));
         drain();
@@ -232,7 +232,7 @@ private:
         if (m_dialed.empty()) {
             return;
         }
-        const machine::ExchangeId id = m_dialed[m_input.below(m_dialed.size())];
+        const io::ExchangeId id = m_dialed[m_input.below(m_dialed.size())];
         if (!std::erase(m_opened, id) && m_input.byte() % 8 != 0) {
             m_opened.push_back(id);
             m_node->streamOpened(m_now, id);
@@ -246,7 +246,7 @@ private:
         if (m_lookups.empty()) {
             return;
         }
-        const machine::ResolveId id = m_lookups.back();
+        const io::ResolveId id = m_lookups.back();
         m_lookups.pop_back();
         const std::array addresses = {makeEndpoint(m_input.below(5)),
                                       makeEndpoint(m_input.below(5))};
@@ -296,11 +296,11 @@ private:
     test::FakeDelegate m_delegate;
     std::unique_ptr<swim::Node> m_node;
     base::Instant m_now{1s};
-    std::vector<machine::Action> m_actions;
+    std::vector<io::Action> m_actions;
     std::vector<swim::Event> m_events;
-    std::vector<machine::ExchangeId> m_dialed;
-    std::vector<machine::ExchangeId> m_opened;
-    std::vector<machine::ResolveId> m_lookups;
+    std::vector<io::ExchangeId> m_dialed;
+    std::vector<io::ExchangeId> m_opened;
+    std::vector<io::ResolveId> m_lookups;
     std::uint64_t m_accepted = 0;
     swim::CommandId m_commands = 0;
     base::Bytes m_addr;

@@ -8,7 +8,7 @@
 #include <variant>
 
 #include "engine/swim/limits.h"
-#include "engine/swim/member_table.h"
+#include "engine/swim/membership/member_table.h"
 #include "engine/swim/node.h"
 #include "tests/fuzz/fuzz_security.h"
 
@@ -24,12 +24,12 @@ public:
     void mayReclaim() { m_reclaims = true; }
 
     void commanded(swim::CommandId id) { m_open.insert(id); }
-    void accepted(machine::ExchangeId id) { m_streams.insert(id.value); }
+    void accepted(io::ExchangeId id) { m_streams.insert(id.value); }
     void leaving() { m_leaving = true; }
     /// The driver told of the end of a stream.
-    void streamFailed(machine::ExchangeId id) { m_streams.erase(id.value); }
+    void streamFailed(io::ExchangeId id) { m_streams.erase(id.value); }
 
-    void check(const machine::Action& action) {
+    void check(const io::Action& action) {
         std::visit([this](const auto& entry) { checkAction(entry); }, action);
     }
     void check(const swim::Event& event) {
@@ -64,24 +64,24 @@ private:
     };
     using State = swim::State;
 
-    void checkAction(const machine::SendDatagram& send) {
+    void checkAction(const io::SendDatagram& send) {
         require(!send.bytes.empty());
         require(send.to.port != 0 && (send.to.ip.isV4() || send.to.ip.isV6()));
         touch(send.bytes);
     }
-    void checkAction(const machine::OpenStream& open) {
+    void checkAction(const io::OpenStream& open) {
         require(open.timeout > base::Duration{});
         require(open.to.port != 0);
         require(m_streams.insert(open.id.value).second);
     }
-    void checkAction(const machine::SendOnStream& send) {
+    void checkAction(const io::SendOnStream& send) {
         require(m_streams.contains(send.id.value));
         touch(send.bytes);
     }
-    void checkAction(const machine::CloseStream& close) {
+    void checkAction(const io::CloseStream& close) {
         require(m_streams.erase(close.id.value) == 1);
     }
-    void checkAction(const machine::Resolve& resolve) { require(!resolve.host.empty()); }
+    void checkAction(const io::Resolve& resolve) { require(!resolve.host.empty()); }
 
     void checkTransition(const swim::Member& member, std::set<State> from, State to) {
         const auto known = m_rows.find(member.name());

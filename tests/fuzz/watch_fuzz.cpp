@@ -7,7 +7,7 @@
 #include <variant>
 #include <vector>
 
-#include "engine/watch/watcher.h"
+#include "engine/poller/poller.h"
 #include "engine/wire/message_codec.h"
 #include "engine/wire/packet_codec.h"
 #include "engine/wire/stream_codec.h"
@@ -59,7 +59,7 @@ public:
     }
     /// Everything that was asked for has ended once.
     void finish() {
-        command(watch::StopPolling{});
+        command(poller::StopPolling{});
         advanceTime(30s);
         waitForDeadline();
         advanceTime(60s);
@@ -70,8 +70,8 @@ public:
     }
 
 private:
-    static watch::PollerOptions makeOptions(FuzzInput& input) {
-        watch::PollerOptions options;
+    static poller::PollerOptions makeOptions(FuzzInput& input) {
+        poller::PollerOptions options;
         options.streamTimeout = 1s;
         if (input.flag()) {
             options.self = makeEndpoint(9);
@@ -81,21 +81,21 @@ private:
 
     void drain() {
         m_poller.takeActions(m_actions);
-        for (const machine::Action& action : m_actions) {
-            if (const auto* sent = std::get_if<machine::SendDatagram>(&action)) {
+        for (const io::Action& action : m_actions) {
+            if (const auto* sent = std::get_if<io::SendDatagram>(&action)) {
                 m_decoder.decode(sent->bytes, securities()[m_security], *this);
-            } else if (const auto* open = std::get_if<machine::OpenStream>(&action)) {
+            } else if (const auto* open = std::get_if<io::OpenStream>(&action)) {
                 m_dialed.push_back(open->id);
-            } else if (const auto* close = std::get_if<machine::CloseStream>(&action)) {
+            } else if (const auto* close = std::get_if<io::CloseStream>(&action)) {
                 std::erase(m_dialed, close->id);
                 m_open.erase(close->id);
-            } else if (const auto* request = std::get_if<machine::Resolve>(&action)) {
+            } else if (const auto* request = std::get_if<io::Resolve>(&action)) {
                 m_lookups.push_back(request->id);
             }
         }
         m_poller.takeEvents(m_events);
-        for (const watch::PollerEvent& event : m_events) {
-            const auto* result = std::get_if<watch::PollerResult>(&event);
+        for (const poller::PollerEvent& event : m_events) {
+            const auto* result = std::get_if<poller::PollerResult>(&event);
             if (result != nullptr && result->final) {
                 require(++m_resultCounts[result->id] == 1);
             }
@@ -220,7 +220,7 @@ private:
         if (m_dialed.empty()) {
             return;
         }
-        const machine::ExchangeId id = m_dialed[m_input.below(m_dialed.size())];
+        const io::ExchangeId id = m_dialed[m_input.below(m_dialed.size())];
         if (!m_open.contains(id)) {
             return openOrFail(id);
         }
@@ -236,15 +236,14 @@ private:
             drain();
         }
     }
-    void openOrFail(machine::ExchangeId id) {
+    void openOrFail(io::ExchangeId id) {
         if (m_input.byte() % 4 == 0) {
             std::erase(m_dialed, id);
-            m_poller.streamFailed(m_now, id,
-                                  m_input.flag()
-                                      ? machine::NetworkError{machine::Failure::Refused,
-                                                              base::verbatim("connection refused")}
-                                      : machine::NetworkError{machine::Failure::TimedOut,
-                                                              base::verbatim("timed out")});
+            m_poller.streamFailed(
+                m_now, id,
+                m_input.flag()
+                    ? io::NetworkError{io::Failure::Refused, base::verbatim("connection refused")}
+                    : io::NetworkError{io::Failure::TimedOut, base::verbatim("timed out")});
         } else {
             m_open.insert(id);
             m_poller.streamOpened(m_now, id);
@@ -255,7 +254,7 @@ private:
         if (m_lookups.empty()) {
             return;
         }
-        const machine::ResolveId id = m_lookups.back();
+        const io::ResolveId id = m_lookups.back();
         m_lookups.pop_back();
         const std::array addresses = {makeEndpoint(m_input.below(4)),
                                       makeEndpoint(m_input.below(4))};
@@ -268,29 +267,29 @@ private:
         return m_input.byte() % 4 == 0 ? std::string(base::asText(m_input.take(6)))
                                        : makeEndpoint(m_input.below(4)).toString();
     }
-    watch::PollerCommand anyCommand() {
+    poller::PollerCommand anyCommand() {
         switch (m_input.below(7)) {
             case 0:
-                return watch::FetchMembers{nextAddress()};
+                return poller::FetchMembers{nextAddress()};
             case 1:
-                return watch::PollCluster{{nextAddress(), nextAddress()},
-                                          base::Duration(1s) * m_input.below(3)};
+                return poller::PollCluster{{nextAddress(), nextAddress()},
+                                           base::Duration(1s) * m_input.below(3)};
             case 2:
-                return watch::SampleGossip{static_cast<double>(m_input.byte())};
+                return poller::SampleGossip{static_cast<double>(m_input.byte())};
             case 3:
-                return watch::MeasureConnectivity{base::Duration(1s) * m_input.below(3)};
+                return poller::MeasureConnectivity{base::Duration(1s) * m_input.below(3)};
             case 4:
-                return watch::RunReverseProbes{base::Duration(1s) * m_input.below(3)};
+                return poller::RunReverseProbes{base::Duration(1s) * m_input.below(3)};
             case 5:
-                return watch::CheckEndpoint{nextAddress(), std::string(name())};
+                return poller::CheckEndpoint{nextAddress(), std::string(name())};
             default:
-                return watch::StopPolling{};
+                return poller::StopPolling{};
         }
     }
-    void command(watch::PollerCommand command) {
-        const watch::PollerCommandId id = ++m_commands;
+    void command(poller::PollerCommand command) {
+        const poller::PollerCommandId id = ++m_commands;
         m_resultCounts[id] = 0;
-        if (std::holds_alternative<watch::FetchMembers>(command)) {
+        if (std::holds_alternative<poller::FetchMembers>(command)) {
             m_fetches.insert(id);
         }
         m_poller.command(m_now, id, std::move(command));
@@ -299,19 +298,19 @@ private:
 
     FuzzInput& m_input;
     std::size_t m_security;
-    watch::Poller m_poller;
+    poller::Poller m_poller;
     base::Instant m_now{1s};
     wire::PacketDecoder m_decoder;
-    std::vector<machine::Action> m_actions;
-    std::vector<watch::PollerEvent> m_events;
-    std::vector<machine::ExchangeId> m_dialed;
-    std::set<machine::ExchangeId> m_open;
-    std::vector<machine::ResolveId> m_lookups;
+    std::vector<io::Action> m_actions;
+    std::vector<poller::PollerEvent> m_events;
+    std::vector<io::ExchangeId> m_dialed;
+    std::set<io::ExchangeId> m_open;
+    std::vector<io::ResolveId> m_lookups;
     /// Numbers and names of the pings that left last.
     std::vector<std::pair<std::uint32_t, std::string>> m_sent;
-    std::map<watch::PollerCommandId, int> m_resultCounts;
-    std::set<watch::PollerCommandId> m_fetches;
-    watch::PollerCommandId m_commands = 0;
+    std::map<poller::PollerCommandId, int> m_resultCounts;
+    std::set<poller::PollerCommandId> m_fetches;
+    poller::PollerCommandId m_commands = 0;
     base::Bytes m_addr;
 };
 

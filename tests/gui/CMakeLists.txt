@@ -21,7 +21,7 @@ set_tests_properties(gui.window_without_screen PROPERTIES
 # One program per folder, to avoid linking the engine once per file. Each test class runs in its own
 # process, so that it sees no windows of other tests. Widget tests use a real X server if available,
 # because focus and grabs behave differently there.
-foreach(folder models bridge views lab app)
+foreach(folder models bridge widgets pages lab app)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS
     ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*_test.cpp)
   if(NOT TARGET swimscope_${folder} OR NOT sources)
@@ -44,7 +44,7 @@ foreach(folder models bridge views lab app)
     set(display "")
     # desktop_alerts starts a private D-Bus daemon. On X11, Qt 6.8 would connect to the session bus
     # before that.
-    if(SWIMSCOPE_XVFB_RUN AND folder MATCHES "^(views|lab|app)$" AND NOT name STREQUAL desktop_alerts)
+    if(SWIMSCOPE_XVFB_RUN AND folder MATCHES "^(widgets|pages|lab|app)$" AND NOT name STREQUAL desktop_alerts)
       set(platform xcb)
       set(display ${SWIMSCOPE_XVFB_RUN} -a -s "-screen 0 1280x1024x24")
     endif()
@@ -57,9 +57,9 @@ foreach(folder models bridge views lab app)
       ENVIRONMENT QT_QPA_PLATFORM=${platform} LABELS gui TIMEOUT 300
       SKIP_REGULAR_EXPRESSION ": not run: ")
     # The default font of the tests is DejaVu Sans. Noto Sans is narrower and has taller lines.
-    if(folder MATCHES "^(views|lab|app)$")
+    if(folder MATCHES "^(widgets|pages|lab|app)$")
       set(labels gui full)
-      if(name MATCHES "^(nothing_cut_off|welcome_view|safety_strip)$")
+      if(name MATCHES "^(text_clipping|welcome_page|connection_banner)$")
         set(labels gui)
       endif()
       add_test(NAME gui.noto.${folder}.${name} COMMAND ${command})
@@ -76,12 +76,12 @@ endif()
 
 # A high-DPI scale factor changes the text layout.
 if(TARGET gui_app_test)
-  add_test(NAME gui.app.nothing_cut_off_dense COMMAND gui_app_test nothing_cut_off)
-  set_tests_properties(gui.app.nothing_cut_off_dense PROPERTIES
+  add_test(NAME gui.app.text_clipping_dense COMMAND gui_app_test text_clipping)
+  set_tests_properties(gui.app.text_clipping_dense PROPERTIES
     ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QT_SCALE_FACTOR=1.5" LABELS gui
     TIMEOUT 300)
   # These take longest (about 40 s of CPU time each), so they start first. Their timeout allows for
-  # a heavily loaded machine.
-  set_tests_properties(gui.app.nothing_cut_off gui.app.nothing_cut_off_dense
-    gui.noto.app.nothing_cut_off PROPERTIES COST 100 TIMEOUT 900)
+  # a heavily loaded io.
+  set_tests_properties(gui.app.text_clipping gui.app.text_clipping_dense
+    gui.noto.app.text_clipping PROPERTIES COST 100 TIMEOUT 900)
 endif()

@@ -31,7 +31,7 @@ add_step(serf_member installed_library example_programs ${CMAKE_COMMAND} ${proje
 set(guide ${PROJECT_SOURCE_DIR}/engine/cluster/from_memberlist.md)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${guide})
 file(READ ${guide} text)
-string(REGEX MATCHALL "(base|wire|machine|swim|net)::[A-Za-z]+" names "${text}")
+string(REGEX MATCHALL "(base|wire|io|swim|net)::[A-Za-z]+" names "${text}")
 list(TRANSFORM names PREPEND "using swimscope::")
 file(CONFIGURE OUTPUT names.cpp CONTENT "#include <swimscope/node.h>\n${names};\n")
 add_step(names installed_library "" ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-only

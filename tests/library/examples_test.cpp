@@ -1,5 +1,5 @@
 #include "running.h"
-#include "tests/support/own_host.h"
+#include "tests/support/loopback_address.h"
 
 namespace swimscope::examples {
 namespace {

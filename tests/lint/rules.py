@@ -12,54 +12,54 @@ from translations import engine_translations, gui_translations
 LAYERS = {
     "base": set(),
     "wire": {"base"},
-    "machine": {"base"},
-    "swim": {"base", "wire", "machine"},
-    "watch": {"base", "wire", "machine"},
-    "proto": {"base"},
-    "dialect": {"base", "wire", "machine", "swim", "proto"},
-    "diagnosis": {"base", "wire", "machine", "swim", "watch", "dialect"},
-    "observe": {"base", "wire", "machine", "swim", "watch", "dialect", "diagnosis"},
-    "net": {"base", "machine"},
-    "sim": {"base", "wire", "machine", "swim", "watch", "dialect", "diagnosis", "observe"},
-    "session": {"base", "wire", "machine", "swim", "watch", "proto", "dialect", "diagnosis",
-                "observe", "net", "sim"},
+    "io": {"base"},
+    "swim": {"base", "wire", "io"},
+    "poller": {"base", "wire", "io"},
+    "apps": {"base", "wire", "io", "swim"},
+    "diagnosis": {"base", "wire", "io", "swim", "poller", "apps"},
+    "events": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis"},
+    "net": {"base", "io"},
+    "sim": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis", "events"},
+    "session": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis",
+                "events", "net", "sim"},
 }
-LAYERS["headless"] = LAYERS["session"] | {"session"}
-LAYERS["cluster"] = {"base", "wire", "machine", "swim", "net"}
+LAYERS["cli"] = LAYERS["session"] | {"session"}
+LAYERS["cluster"] = {"base", "wire", "io", "swim", "net"}
 # The examples are separate programs that use only the installed headers.
 LAYERS["examples"] = set()
 
 # Models and views may include the engine's value types, but nothing stateful.
-VALUE_LAYERS = {"base", "diagnosis", "observe", "dialect"}
+VALUE_LAYERS = {"base", "diagnosis", "events", "apps"}
 VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/counters.h",
-               "engine/watch/view.h", "engine/watch/event.h",
-               "engine/sim/timeline/lab_command.h", "engine/sim/timeline/lab_frame.h",
+               "engine/poller/member_view.h", "engine/poller/event.h",
+               "engine/sim/timeline/lab_command.h", "engine/sim/frame/lab_frame.h",
                "engine/sim/cluster/needs_simulation.h"}
-STATEFUL_HEADERS = {"engine/observe/mailbox.h", "engine/diagnosis/cluster_record.h",
-                  "engine/diagnosis/solver.h"}
+STATEFUL_HEADERS = {"engine/events/event_queue.h", "engine/diagnosis/analyzer.h",
+                    "engine/diagnosis/rules/solver.h"}
 
 GUI_LAYERS = {
     "models": {"models"},
-    "views": {"views", "models"},
-    "lab": {"lab", "views", "models"},
+    "widgets": {"widgets", "models"},
+    "pages": {"pages", "widgets", "models"},
+    "lab": {"lab", "pages", "widgets", "models"},
     "bridge": {"bridge", "models"},
-    "app": {"app", "lab", "views", "bridge", "models"},
+    "app": {"app", "lab", "pages", "widgets", "bridge", "models"},
 }
 
 # The layers that may include each third-party library. Unlisted libraries are unrestricted.
 LIBRARIES = {
-    r"asio(\.hpp|/)": {"net", "session", "headless"},
-    r"msgpack": {"wire", "dialect"},
+    r"asio(\.hpp|/)": {"net", "session", "cli"},
+    r"msgpack": {"wire", "apps"},
     r"openssl/": {"wire", "session"},
     r"(zlib|zconf)\.h": {"wire"},
-    r"google/protobuf/|.*\.pb\.h$": {"proto"},
-    r"CLI/": {"headless"},
+    r"google/protobuf/|.*\.pb\.h$": {"apps"},
+    r"CLI/": {"cli"},
 }
 
-THREADED_LAYERS = {"session", "headless", "cluster", "examples"}
+THREADED_LAYERS = {"session", "cli", "cluster", "examples"}
 THREAD_HEADERS = {"thread", "mutex", "shared_mutex", "condition_variable", "future", "semaphore",
                   "latch", "barrier", "stop_token"}
-THREAD_EXCEPTIONS = re.compile(r"engine/(observe/mailbox|net/loop)\.(h|cpp)$")
+THREAD_EXCEPTIONS = re.compile(r"engine/(events/event_queue|net/loop)\.(h|cpp)$")
 # Matches any use of a clock that can lead to now(). Naming its time_point type is allowed.
 CLOCK_READ = re.compile(
     r"\b(?:steady|system|high_resolution)_clock\b"
@@ -68,7 +68,7 @@ CLOCK_READ = re.compile(
     r"|\b(?:clock_gettime|gettimeofday|ftime)\b"
     r"|(?<![\w.>])(?:std::|::)?(?:time\s*\(\s*(?:nullptr|NULL|0|&)|clock\s*\(\s*\))")
 
-ORDERED_LAYERS = {"swim", "watch", "sim"}
+ORDERED_LAYERS = {"swim", "poller", "sim"}
 
 # Retired names and their replacements.
 OLD_NAMES = {
@@ -200,7 +200,7 @@ def no_change_event_overrides(tree):
     for source in tree.gui():
         for line, _ in source.matches(CHANGE_EVENT, source.code):
             yield Violation(source.path, line,
-                            "use onLanguageChange() or onWidgetEvents() of gui/views/widget_kit.h")
+                            "use onLanguageChange() or onWidgetEvents() of gui/widgets/widget_kit.h")
 
 
 def no_raw_prefetch(tree):
@@ -262,7 +262,7 @@ def unique_test_addresses(tree):
     for source in tree.tests():
         if source.is_cpp and not SHARED_HOST_EXCEPTIONS.match(source.path):
             for line, _ in source.matches(SHARED_HOST, source.without_comments):
-                yield Violation(source.path, line, "use anyPort() of tests/support/own_host.h")
+                yield Violation(source.path, line, "use anyPort() of tests/support/loopback_address.h")
 
 
 def parity_table(tree):
@@ -318,7 +318,7 @@ def _gui_may_include(layer, target):
     if parts[0] == "gui":
         return parts[1] in GUI_LAYERS.get(layer, {layer})
     if layer == "bridge":
-        return parts[1] != "headless"
+        return parts[1] != "cli"
     return target in VALUE_HEADERS or (parts[1] in VALUE_LAYERS and target not in STATEFUL_HEADERS)
 
 

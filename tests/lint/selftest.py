@@ -31,18 +31,18 @@ class IncludeRules(RuleTest):
     def test_upward_include_is_rejected(self):
         invalid = [("base/a.h", "engine/wire/b.h"), ("wire/a.h", "engine/swim/b.h"),
                  ("net/a.cpp", "engine/swim/b.h"), ("sim/a.cpp", "engine/net/b.h"),
-                 ("watch/a.h", "engine/swim/b.h"), ("session/a.h", "gui/app/b.h"),
-                 ("diagnosis/a.h", "engine/observe/b.h"), ("diagnosis/a.h", "engine/sim/b.h"),
+                 ("poller/a.h", "engine/swim/b.h"), ("session/a.h", "gui/app/b.h"),
+                 ("diagnosis/a.h", "engine/events/b.h"), ("diagnosis/a.h", "engine/sim/b.h"),
                  ("swim/a.h", "engine/unknown/b.h")]
         for path, target in invalid:
             self.assertViolates(rules.layers, f"engine/{path}", f'#include "{target}"\n')
 
     def test_downward_include_is_allowed(self):
         for path, target in [("swim/a.h", "engine/wire/b.h"), ("swim/a.h", "engine/swim/b.h"),
-                             ("diagnosis/a.h", "engine/watch/b.h"),
-                             ("observe/a.h", "engine/diagnosis/b.h"),
-                             ("sim/a.h", "engine/diagnosis/b.h"), ("sim/a.h", "engine/watch/b.h"),
-                             ("headless/main.cpp", "engine/session/b.h"), ("base/a.h", "vector")]:
+                             ("diagnosis/a.h", "engine/poller/b.h"),
+                             ("events/a.h", "engine/diagnosis/b.h"),
+                             ("sim/a.h", "engine/diagnosis/b.h"), ("sim/a.h", "engine/poller/b.h"),
+                             ("cli/main.cpp", "engine/session/b.h"), ("base/a.h", "vector")]:
             self.assertPasses(rules.layers, f"engine/{path}", f'#include "{target}"\n')
 
     def test_commented_include_is_ignored(self):
@@ -50,32 +50,32 @@ class IncludeRules(RuleTest):
                           '// #include "engine/wire/b.h"\n/*\n#include "engine/wire/b.h"\n*/\n')
 
     def test_forbidden_gui_includes(self):
-        for layer, target in [("models", "engine/session/session.h"), ("models", "gui/views/v.h"),
+        for layer, target in [("models", "engine/session/session.h"), ("models", "gui/pages/v.h"),
                              ("models", "engine/swim/node.h"),
-                             ("models", "engine/observe/mailbox.h"),
-                             ("models", "engine/diagnosis/solver.h"),
-                             ("views", "engine/session/session.h"), ("views", "gui/bridge/b.h"),
-                             ("bridge", "gui/views/v.h"), ("bridge", "engine/headless/printer.h")]:
+                             ("models", "engine/events/event_queue.h"),
+                             ("models", "engine/diagnosis/rules/solver.h"),
+                             ("pages", "engine/session/session.h"), ("pages", "gui/bridge/b.h"),
+                             ("bridge", "gui/pages/v.h"), ("bridge", "engine/cli/printer.h")]:
             self.assertViolates(rules.gui_layers, f"gui/{layer}/a.cpp", f'#include "{target}"\n')
 
     def test_allowed_gui_includes(self):
-        for layer, target in [("models", "engine/observe/report.h"),
+        for layer, target in [("models", "engine/events/event_record.h"),
                              ("models", "engine/swim/event.h"),
                              ("models", "engine/diagnosis/finding.h"),
-                             ("views", "gui/models/m.h"), ("bridge", "engine/session/session.h"),
+                             ("pages", "gui/models/m.h"), ("bridge", "engine/session/session.h"),
                              ("bridge", "gui/models/m.h"), ("app", "gui/bridge/b.h"),
-                             ("views", "QWidget")]:
+                             ("pages", "QWidget")]:
             self.assertPasses(rules.gui_layers, f"gui/{layer}/a.cpp", f'#include "{target}"\n')
 
     def test_includes_use_full_paths(self):
         self.assertViolates(rules.full_include_paths, "engine/swim/a.cpp", '#include "member.h"\n')
         self.assertPasses(rules.full_include_paths, "engine/swim/a.cpp", '#include "engine/swim/b.h"\n')
-        self.assertPasses(rules.full_include_paths, "gui/views/a.cpp", '#include "a.moc"\n')
+        self.assertPasses(rules.full_include_paths, "gui/pages/a.cpp", '#include "a.moc"\n')
 
     def test_libraries_are_restricted_to_their_layers(self):
         for path, target in [("swim/a.cpp", "asio.hpp"), ("swim/a.cpp", "msgpack.hpp"),
                              ("net/a.cpp", "openssl/evp.h"), ("swim/a.cpp", "zlib.h"),
-                             ("dialect/a.cpp", "envelope.pb.h"), ("session/a.cpp", "CLI/CLI.hpp")]:
+                             ("poller/a.cpp", "envelope.pb.h"), ("session/a.cpp", "CLI/CLI.hpp")]:
             self.assertViolates(rules.libraries, f"engine/{path}", f"#include <{target}>\n")
         self.assertPasses(rules.libraries, "engine/net/a.cpp", "#include <asio/ip/udp.hpp>\n")
 
@@ -83,7 +83,7 @@ class IncludeRules(RuleTest):
         for target in ["QString", "QtCore/QString", "qglobal.h", "QtGlobal"]:
             self.assertViolates(rules.qt_free_engine, "engine/session/a.h", f"#include <{target}>\n")
         self.assertPasses(rules.qt_free_engine, "engine/base/a.h", "#include <queue>\n")
-        self.assertPasses(rules.qt_free_engine, "gui/views/a.h", "#include <QString>\n")
+        self.assertPasses(rules.qt_free_engine, "gui/pages/a.h", "#include <QString>\n")
 
 
 class DeterminismRules(RuleTest):
@@ -93,7 +93,7 @@ class DeterminismRules(RuleTest):
                              f"#include <{header}>\n")
 
     def test_threaded_layers_may_use_threads(self):
-        for path in ["session/a.cpp", "observe/mailbox.h", "net/loop.cpp", "headless/main.cpp"]:
+        for path in ["session/a.cpp", "events/event_queue.h", "net/loop.cpp", "cli/main.cpp"]:
             self.assertPasses(rules.no_threads_below_session, f"engine/{path}",
                               "#include <mutex>\n")
 
@@ -178,18 +178,18 @@ class FileRules(RuleTest):
     def test_color_literals_are_rejected_outside_the_theme(self):
         for text in ['auto c = "#1a2B3c";', "QColor(12, 13, 14);", 'QColor red("red");',
                      'sheet = "color: #fff;";', "qRgb(1, 2, 3);", "QColor{Qt::red};"]:
-            self.assertViolates(rules.colors_in_theme, "gui/views/a.cpp", text)
-        self.assertPasses(rules.colors_in_theme, "gui/views/theme.cpp", 'QColor("#123456");')
+            self.assertViolates(rules.colors_in_theme, "gui/pages/a.cpp", text)
+        self.assertPasses(rules.colors_in_theme, "gui/widgets/style/theme.cpp", 'QColor("#123456");')
 
     def test_color_variables_pass(self):
         for text in ["QColor stateColor(State state);", "QColor colour;", "QColor();",
                      "// like #123456", "value<QColor>(x);", 'tr("#%1");']:
-            self.assertPasses(rules.colors_in_theme, "gui/views/a.cpp", text)
+            self.assertPasses(rules.colors_in_theme, "gui/pages/a.cpp", text)
 
     def test_change_event_override_is_rejected(self):
-        self.assertViolates(rules.no_change_event_overrides, "gui/views/a.h",
+        self.assertViolates(rules.no_change_event_overrides, "gui/pages/a.h",
                          "void changeEvent(QEvent* event) override;")
-        self.assertPasses(rules.no_change_event_overrides, "gui/views/a.cpp",
+        self.assertPasses(rules.no_change_event_overrides, "gui/pages/a.cpp",
                           "onLanguageChange(*this, [this] { retranslate(); });")
 
     def test_raw_prefetch_is_rejected(self):
@@ -217,15 +217,15 @@ class FileRules(RuleTest):
 
     def test_skipped_tests(self):
         for text in ["GTEST" + "_SKIP();", "Q" + 'SKIP("no");', "TEST(A, DISABLED" + "_b) {}"]:
-            self.assertViolates(rules.no_skipped_tests, "tests/gui/views/a_test.cpp", text)
+            self.assertViolates(rules.no_skipped_tests, "tests/gui/pages/a_test.cpp", text)
 
     def test_sleeping_tests(self):
         for text in ["std::this_thread::sleep_for(d);", "usleep(3);", "QTest::qWait(50);",
                      "QThread::msleep(3);"]:
-            self.assertViolates(rules.no_sleeping_tests, "tests/gui/views/a_test.cpp", text)
+            self.assertViolates(rules.no_sleeping_tests, "tests/gui/pages/a_test.cpp", text)
         self.assertViolates(rules.no_sleeping_tests, "tests/interop/test_serf.py", "time.sleep(1)\n")
         self.assertPasses(rules.no_sleeping_tests, "tests/interop/harness.py", "time.sleep(1)\n")
-        self.assertPasses(rules.no_sleeping_tests, "tests/gui/views/a_test.cpp",
+        self.assertPasses(rules.no_sleeping_tests, "tests/gui/pages/a_test.cpp",
                           "QTRY_VERIFY(done); QTest::qWaitFor(ready);")
 
     def test_shared_loopback_address_is_rejected(self):
@@ -309,7 +309,7 @@ class CitationRule(RuleTest):
             self.assertEqual(self.found(rules.names_in_readmes, {**source, page: f"`{name}`"}), [],
                              name)
         for name in ["NodeList", "NodeTable::see", "node_list", "node_list.h", "swim/node_list",
-                     "engine/watch/"]:
+                     "engine/poller/"]:
             self.assertEqual(self.found(rules.names_in_readmes, {**source, page: f"`{name}`"}),
                              [page], name)
         self.assertViolates(rules.names_in_readmes, page, "`Gone`")
@@ -344,21 +344,21 @@ class TranslationRule(RuleTest):
 
     def violations(self, messages, source=SOURCE):
         chinese = f"<TS><context><name>Engine</name>{messages}</context></TS>"
-        return self.found(rules.engine_translations, {"engine/watch/a.cpp": source,
+        return self.found(rules.engine_translations, {"engine/poller/a.cpp": source,
                                                     translations.CHINESE: chinese})
 
     def test_complete_translation_passes(self):
         self.assertEqual(self.violations(self.DEAD + self.ROWS), [])
 
     def test_missing_translation_is_rejected(self):
-        self.assertViolates(rules.engine_translations, "engine/watch/a.cpp", 'phrase("it runs");')
-        self.assertEqual(self.violations(self.DEAD), ["engine/watch/a.cpp"])
+        self.assertViolates(rules.engine_translations, "engine/poller/a.cpp", 'phrase("it runs");')
+        self.assertEqual(self.violations(self.DEAD), ["engine/poller/a.cpp"])
 
     def test_faulty_chinese_is_rejected(self):
         for faulty in [self.DEAD.replace("{0} x", "x"), self.DEAD.replace("{0} x", "{0} {1}"),
                        self.DEAD.replace("<translation>", '<translation type="unfinished">'),
                        self.DEAD.replace("<message>", '<message numerus="yes">')]:
-            self.assertEqual(self.violations(faulty + self.ROWS), ["engine/watch/a.cpp"], faulty)
+            self.assertEqual(self.violations(faulty + self.ROWS), ["engine/poller/a.cpp"], faulty)
 
     def test_obsolete_translation_is_rejected(self):
         self.assertEqual(self.violations(self.DEAD + self.ROWS, source='phrase("{0} is dead")'),

@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
+#include "engine/apps/alertmanager/alertmanager.h"
 #include "engine/base/bytes.h"
-#include "engine/proto/alertmanager.h"
 
 /// Alertmanager's push/pull state from what it should say (protocol.md 9).
 namespace swimscope::test {
@@ -67,7 +67,7 @@ public:
         return append(m_notifications, record);
     }
     base::Bytes build() const {
-        return proto::encodeFullState({{"nfl", m_notifications}, {"sil", m_silences}});
+        return apps::encodeFullState({{"nfl", m_notifications}, {"sil", m_silences}});
     }
 
 private:

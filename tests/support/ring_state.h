@@ -3,8 +3,8 @@
 #include <string>
 #include <string_view>
 
+#include "engine/apps/dskit/dskit.h"
 #include "engine/base/bytes.h"
-#include "engine/proto/dskit.h"
 #include "tests/support/alertmanager_state.h"
 
 /// The push/pull state of Loki, Mimir, Tempo and Cortex from what it should say.
@@ -48,7 +48,7 @@ public:
         return *this;
     }
     base::Bytes build() {
-        add(m_key, proto::kRingCodec, snappyLiteralBlock(m_ring));
+        add(m_key, apps::kRingCodec, snappyLiteralBlock(m_ring));
         return m_state;
     }
 

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/watch/view.h"
+#include "engine/poller/member_view.h"
 
 /// Hand-made views for whoever reads them.
 namespace swimscope::test {
@@ -16,15 +16,15 @@ inline base::Endpoint nodeAddress(std::uint8_t number) {
     return {base::IpAddress::v4(10, 0, 0, number), 7946};
 }
 
-inline watch::ViewRow makeRow(const std::string& name, const base::Endpoint& address,
-                              watch::ReportedState state = watch::ReportedState::Alive,
-                              std::uint32_t incarnation = 1) {
+inline poller::ViewRow makeRow(const std::string& name, const base::Endpoint& address,
+                               poller::ReportedState state = poller::ReportedState::Alive,
+                               std::uint32_t incarnation = 1) {
     return {wire::Identity::create(name, address, {}, {}), incarnation, state};
 }
 
-inline watch::MemberView makeView(std::string observer, const base::Endpoint& polledAddress,
-                                  std::vector<watch::ViewRow> rows) {
-    watch::MemberView result;
+inline poller::MemberView makeView(std::string observer, const base::Endpoint& polledAddress,
+                                   std::vector<poller::ViewRow> rows) {
+    poller::MemberView result;
     result.observer = std::move(observer);
     result.address = polledAddress;
     result.rows = std::move(rows);

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "engine/base/bytes.h"
-#include "engine/watch/watcher.h"
+#include "engine/poller/poller.h"
 #include "engine/wire/message_codec.h"
 #include "engine/wire/packet_codec.h"
 #include "engine/wire/stream_codec.h"
@@ -33,7 +33,7 @@ class ScriptedPeer {
 public:
     static constexpr base::Duration kRoundTrip = 2ms;
 
-    explicit ScriptedPeer(watch::PollerOptions options = {}, wire::Security security = {})
+    explicit ScriptedPeer(poller::PollerOptions options = {}, wire::Security security = {})
         : poller(std::move(options), std::move(security), /*seed=*/1) {}
 
     /// Why a connection does not come about; "" takes it, "silence" says nothing.
@@ -46,21 +46,21 @@ public:
         [](const auto&, const auto&) { return std::vector<base::Bytes>{}; };
     std::map<std::string, std::vector<base::Endpoint>> names;
     /// How the network puts it when a connection does not come about.
-    machine::Failure dialFailure = machine::Failure::Refused;
+    io::Failure dialFailure = io::Failure::Refused;
     /// No datagram leaves.
-    std::optional<machine::NetworkError> datagramError;
+    std::optional<io::NetworkError> datagramError;
 
     /// Streams that were asked for so far, and where the last one leads.
     std::size_t streams = 0;
     base::Endpoint lastDialed;
 
-    watch::Poller poller;
+    poller::Poller poller;
     base::Instant now{1h};
-    std::vector<watch::PollerEvent> events;
+    std::vector<poller::PollerEvent> events;
     /// Everything that the watcher ever wrote on streams.
     std::vector<base::Bytes> written;
 
-    void command(watch::PollerCommandId id, watch::PollerCommand command) {
+    void command(poller::PollerCommandId id, poller::PollerCommand command) {
         poller.command(now, id, std::move(command));
         drain();
     }
@@ -74,16 +74,16 @@ public:
         }
     }
     /// What the doctor writes down about a contact.
-    std::shared_ptr<const watch::EndpointCheckResult> checkEndpoint(std::string at,
-                                                                    std::string name = {},
-                                                                    bool checkInbound = false) {
-        command(1, watch::CheckEndpoint{std::move(at), std::move(name), checkInbound});
+    std::shared_ptr<const poller::EndpointCheckResult> checkEndpoint(std::string at,
+                                                                     std::string name = {},
+                                                                     bool checkInbound = false) {
+        command(1, poller::CheckEndpoint{std::move(at), std::move(name), checkInbound});
         run();
         return checkResult();
     }
-    std::shared_ptr<const watch::EndpointCheckResult> checkResult() const {
-        for (const watch::PollerEvent& event : events) {
-            if (const auto* found = std::get_if<watch::EndpointChecked>(&event)) {
+    std::shared_ptr<const poller::EndpointCheckResult> checkResult() const {
+        for (const poller::PollerEvent& event : events) {
+            if (const auto* found = std::get_if<poller::EndpointChecked>(&event)) {
                 return found->result;
             }
         }
@@ -92,20 +92,20 @@ public:
 
 private:
     void drain() {
-        std::vector<machine::Action> actions;
+        std::vector<io::Action> actions;
         for (poller.takeActions(actions); !actions.empty(); poller.takeActions(actions)) {
             now += kRoundTrip;
-            for (const machine::Action& action : actions) {
+            for (const io::Action& action : actions) {
                 std::visit([this](const auto& item) { perform(item); }, action);
             }
         }
-        std::vector<watch::PollerEvent> newEvents;
+        std::vector<poller::PollerEvent> newEvents;
         poller.takeEvents(newEvents);
-        for (watch::PollerEvent& event : newEvents) {
+        for (poller::PollerEvent& event : newEvents) {
             events.push_back(std::move(event));
         }
     }
-    void perform(const machine::OpenStream& open) {
+    void perform(const io::OpenStream& open) {
         ++streams;
         lastDialed = open.to;
         const std::string reason = dial(open.to);
@@ -119,7 +119,7 @@ private:
         m_received[open.id];
         poller.streamOpened(now, open.id);
     }
-    void perform(const machine::SendOnStream& send) {
+    void perform(const io::SendOnStream& send) {
         written.push_back(send.bytes);
         const auto found = m_received.find(send.id);
         if (found == m_received.end()) {
@@ -134,14 +134,13 @@ private:
             m_received.erase(send.id);
         }
         if (!answer.reset.empty()) {
-            poller.streamFailed(now, send.id,
-                                {machine::Failure::Reset, base::verbatim(answer.reset)});
+            poller.streamFailed(now, send.id, {io::Failure::Reset, base::verbatim(answer.reset)});
         } else if (answer.close) {
             poller.streamEnded(now, send.id);
         }
     }
-    void perform(const machine::CloseStream& close) { m_received.erase(close.id); }
-    void perform(const machine::SendDatagram& send) {
+    void perform(const io::CloseStream& close) { m_received.erase(close.id); }
+    void perform(const io::SendDatagram& send) {
         if (datagramError) {
             return poller.datagramFailed(now, send.to, *datagramError);
         }
@@ -149,7 +148,7 @@ private:
             poller.datagram(now, send.to, bytes);
         }
     }
-    void perform(const machine::Resolve& resolve) {
+    void perform(const io::Resolve& resolve) {
         const auto found = names.find(resolve.host);
         if (found == names.end()) {
             poller.resolved(now, resolve.id, {}, base::verbatim("host not found"));
@@ -158,7 +157,7 @@ private:
         }
     }
 
-    std::map<machine::ExchangeId, base::Bytes> m_received;
+    std::map<io::ExchangeId, base::Bytes> m_received;
 };
 
 /// A member as far as a doctor sees it: bare wire, no state.

@@ -5,10 +5,10 @@
 #include <string>
 #include <utility>
 
+#include "engine/apps/tags.h"
 #include "engine/base/address.h"
-#include "engine/dialect/tags.h"
-#include "engine/watch/event.h"
-#include "engine/watch/view.h"
+#include "engine/poller/event.h"
+#include "engine/poller/member_view.h"
 
 namespace swimscope::test {
 
@@ -42,18 +42,18 @@ public:
         return *this;
     }
     ViewBuilder& alive(const std::string& name, std::uint32_t incarnation = 1) {
-        return row(name, watch::ReportedState::Alive, incarnation);
+        return row(name, poller::ReportedState::Alive, incarnation);
     }
     ViewBuilder& suspect(const std::string& name, std::uint32_t incarnation = 1) {
-        return row(name, watch::ReportedState::Suspect, incarnation);
+        return row(name, poller::ReportedState::Suspect, incarnation);
     }
     ViewBuilder& dead(const std::string& name, std::uint32_t incarnation = 1) {
-        return row(name, watch::ReportedState::Dead, incarnation);
+        return row(name, poller::ReportedState::Dead, incarnation);
     }
     ViewBuilder& left(const std::string& name, std::uint32_t incarnation = 1) {
-        return row(name, watch::ReportedState::Left, incarnation);
+        return row(name, poller::ReportedState::Left, incarnation);
     }
-    ViewBuilder& row(const std::string& name, watch::ReportedState state,
+    ViewBuilder& row(const std::string& name, poller::ReportedState state,
                      std::uint32_t incarnation) {
         m_name = name;
         put({wire::Identity::create({name, addressForName(name), {}, {1, 5, 2, 2, 5, 4}}),
@@ -65,8 +65,8 @@ public:
     ViewBuilder& meta(std::string_view text) {
         return edit([&](IdentityFields& fields) { fields.meta = base::toBytes(text); });
     }
-    ViewBuilder& tags(const dialect::Tags& tags) {
-        return edit([&](IdentityFields& fields) { fields.meta = dialect::encodeTagMap(tags); });
+    ViewBuilder& tags(const apps::Tags& tags) {
+        return edit([&](IdentityFields& fields) { fields.meta = apps::encodeTagMap(tags); });
     }
     ViewBuilder& versions(base::Bytes versions) {
         return edit([&](IdentityFields& fields) { fields.versions = std::move(versions); });
@@ -92,9 +92,9 @@ public:
         return *this;
     }
 
-    watch::MemberViewRef build() const { return std::make_shared<watch::MemberView>(m_view); }
-    operator watch::MemberViewRef() const { return build(); }
-    watch::FetchSucceeded buildEvent() const { return {build()}; }
+    poller::MemberViewRef build() const { return std::make_shared<poller::MemberView>(m_view); }
+    operator poller::MemberViewRef() const { return build(); }
+    poller::FetchSucceeded buildEvent() const { return {build()}; }
 
 private:
     struct IdentityFields {
@@ -103,12 +103,12 @@ private:
         base::Bytes versions;
     };
 
-    static bool byName(const watch::ViewRow& row, std::string_view name) {
+    static bool byName(const poller::ViewRow& row, std::string_view name) {
         return row.name() < name;
     }
 
-    void put(watch::ViewRow row) {
-        std::vector<watch::ViewRow>& rows = m_view.rows.edit();
+    void put(poller::ViewRow row) {
+        std::vector<poller::ViewRow>& rows = m_view.rows.edit();
         const auto at = std::lower_bound(rows.begin(), rows.end(), row.name(), byName);
         if (at != rows.end() && at->name() == row.name()) {
             *at = std::move(row);
@@ -118,7 +118,7 @@ private:
     }
     template <typename Change>
     ViewBuilder& edit(Change change) {
-        std::vector<watch::ViewRow>& rows = m_view.rows.edit();
+        std::vector<poller::ViewRow>& rows = m_view.rows.edit();
         const auto at = std::lower_bound(rows.begin(), rows.end(), m_name, byName);
         const wire::Identity& previous = *at->identity;
         IdentityFields fields{previous.address(), base::toBytes(previous.meta()),
@@ -128,7 +128,7 @@ private:
         return *this;
     }
 
-    watch::MemberView m_view;
+    poller::MemberView m_view;
     /// Of the last row.
     std::string m_name;
 };

@@ -18,7 +18,7 @@ namespace {
 /// One member with what it says about itself.
 class Host final : swim::Delegate {
 public:
-    Host(machine::MemoryNetwork& network, int number, std::uint64_t seed)
+    Host(io::MemoryNetwork& network, int number, std::uint64_t seed)
         : m_network(network),
           m_address{base::IpAddress::v4(10, 0, 0, static_cast<std::uint8_t>(number)), 7946},
           m_node(options(number, m_address), wire::Security(), *this, seed) {
@@ -56,7 +56,7 @@ private:
         }
     }
 
-    machine::MemoryNetwork& m_network;
+    io::MemoryNetwork& m_network;
     const base::Endpoint m_address;
     const base::Instant m_began = m_network.now();
     std::vector<swim::Event> m_events;
@@ -67,7 +67,7 @@ private:
 
 int main(int argc, char** argv) {
     const std::uint64_t seed = argc > 1 ? std::strtoull(argv[1], nullptr, 10) : 1;
-    machine::MemoryNetwork network(seed);
+    io::MemoryNetwork network(seed);
     network.lossPercent = 5;
     std::vector<std::unique_ptr<Host>> hosts;
     for (int number = 1; number <= 5; ++number) {

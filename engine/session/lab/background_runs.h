@@ -3,9 +3,9 @@
 #include <memory>
 
 #include "engine/net/loop.h"
+#include "engine/sim/frame/lab_frame.h"
 #include "engine/sim/timeline/comparison.h"
 #include "engine/sim/timeline/dissemination_run.h"
-#include "engine/sim/timeline/lab_frame.h"
 #include "engine/sim/timeline/run_text.h"
 #include "engine/sim/timeline/timeline.h"
 #include "engine/sim/timeline/trace_recorder.h"

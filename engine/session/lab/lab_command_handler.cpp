@@ -119,7 +119,7 @@ void LabCommandHandler::inspect(std::uint64_t serial) {
 }
 
 void LabCommandHandler::reportMembers() {
-    observe::MemberListing all = m_engine.memberListing();
+    events::MemberListing all = m_engine.memberListing();
     const std::size_t count = all.members.size();
     all.id = m_id;
     m_engine.report(std::move(all));

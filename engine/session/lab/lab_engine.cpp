@@ -12,7 +12,7 @@ namespace swimscope::session {
 
 namespace {
 
-observe::PayloadLimitsByKind payloadLimitsFor(const swim::Node& node) {
+events::PayloadLimitsByKind payloadLimitsFor(const swim::Node& node) {
     return {node.payloadLimits(), node.payloadLimits()};
 }
 
@@ -23,25 +23,25 @@ std::string nameAt(const sim::LabWorld& world, const base::Endpoint& address) {
 }
 
 /// What a node hears from an application without a dialect, as views know it.
-observe::SessionEvent toAppEvent(const observe::SessionEvent& event, const sim::LabWorld& world) {
+events::SessionEvent toAppEvent(const events::SessionEvent& event, const sim::LabWorld& world) {
     const auto* swimEvent = std::get_if<swim::Event>(&event);
     const auto* received =
         swimEvent != nullptr ? std::get_if<swim::MessageReceived>(swimEvent) : nullptr;
     if (received == nullptr) {
         return event;
     }
-    dialect::AppMessage message;
+    apps::AppMessage message;
     message.from = received->from;
     message.sender = nameAt(world, received->from);
     message.via = received->via;
     message.bytes = received->bytes;
     message.kind = "text";
-    return dialect::AppEvent(std::move(message));
+    return apps::AppEvent(std::move(message));
 }
 
-observe::SessionStarted makeStartedEvent(const LabSettings& given, const sim::LabWorld& world) {
+events::SessionStarted makeStartedEvent(const LabSettings& given, const sim::LabWorld& world) {
     const sim::Secrets& secrets = world.options().secrets;
-    observe::SessionStarted started;
+    events::SessionStarted started;
     started.name = world.truth().host(1).name;
     started.address = world.addressOf(1);
     started.app = given.live ? given.app : "plain";
@@ -106,19 +106,19 @@ void LabEngine::execute(swim::CommandId id, const LabCommand& command) {
 }
 
 void LabEngine::finish(const std::function<void()>& done) {
-    report(observe::SessionEnded{base::phrase("the lab was closed")});
+    report(events::SessionEnded{base::phrase("the lab was closed")});
     m_self.reset();
     m_run->close();
     done();
 }
 
-observe::MemberListing LabEngine::memberListing() const {
-    observe::MemberListing listing;
+events::MemberListing LabEngine::memberListing() const {
+    events::MemberListing listing;
     listing.members = viewpointMembers(world(), m_run->notes(), m_viewpoint);
     return listing;
 }
 
-void LabEngine::onNodeEvent(sim::HostId observer, const observe::SessionEvent& event) {
+void LabEngine::onNodeEvent(sim::HostId observer, const events::SessionEvent& event) {
     if (m_viewpoint != sim::kNoHost && observer != m_viewpoint) {
         return;
     }
@@ -128,11 +128,11 @@ void LabEngine::onNodeEvent(sim::HostId observer, const observe::SessionEvent& e
     emitEvent(m_viewpoint == sim::kNoHost ? observer : 0, toAppEvent(event, world()));
 }
 
-void LabEngine::emitEvent(sim::HostId observer, observe::SessionEvent event) {
+void LabEngine::emitEvent(sim::HostId observer, events::SessionEvent event) {
     m_sink({observer, world().now(), m_run->date(), std::move(event)});
 }
 
-void LabEngine::report(observe::SessionEvent event) {
+void LabEngine::report(events::SessionEvent event) {
     emitEvent(/*observer=*/0, std::move(event));
 }
 
@@ -153,8 +153,8 @@ void LabEngine::onSeek(base::Instant undoneFrom) {
     m_inspection = nullptr;
     m_dirty = true;
     m_frameBuilder.reset();
-    observe::ViewpointChanged change;
-    change.reason = observe::ViewpointChanged::Reason::Jump;
+    events::ViewpointChanged change;
+    change.reason = events::ViewpointChanged::Reason::Jump;
     change.undoneFrom = undoneFrom;
     announceViewpoint(std::move(change));
 }
@@ -184,7 +184,7 @@ void LabEngine::checkViewpointRestart() {
     }
 }
 
-void LabEngine::announceViewpoint(observe::ViewpointChanged change) {
+void LabEngine::announceViewpoint(events::ViewpointChanged change) {
     change.simulated = !m_run->isLive();
     if (m_viewpoint != sim::kNoHost) {
         change.name = world().truth().host(m_viewpoint).name;
@@ -198,7 +198,7 @@ void LabEngine::announceViewpoint(observe::ViewpointChanged change) {
 }
 
 void LabEngine::resync() {
-    observe::MemberListing all = memberListing();
+    events::MemberListing all = memberListing();
     all.resync = true;
     report(std::move(all));
     m_reported.stateChanges = m_run->notes().stateTally().changes();
@@ -207,7 +207,7 @@ void LabEngine::resync() {
 
 void LabEngine::reportMetrics(swim::CommandId id) {
     if (const swim::Node* node = viewpointNode()) {
-        observe::NodeMetrics metrics;
+        events::NodeMetrics metrics;
         metrics.counters = node->counters();
         metrics.dropped = m_dropped();
         metrics.lost = world().datagramsLost(m_viewpoint);

@@ -4,15 +4,15 @@
 #include <functional>
 #include <memory>
 
+#include "engine/events/event_record.h"
 #include "engine/net/loop.h"
-#include "engine/observe/report.h"
 #include "engine/session/command.h"
 #include "engine/session/lab.h"
-#include "engine/session/lab/checked_lab.h"
-#include "engine/session/lab/lab_picture.h"
+#include "engine/session/lab/decision_log.h"
+#include "engine/session/lab/frame_builder.h"
+#include "engine/session/lab/frame_slot.h"
+#include "engine/session/lab/lab_config.h"
 #include "engine/session/lab/lab_run.h"
-#include "engine/session/lab/lab_why.h"
-#include "engine/session/lab/shown_frame.h"
 
 namespace swimscope::session {
 
@@ -21,7 +21,7 @@ namespace swimscope::session {
 /// hears, and makes pictures.
 class LabEngine final : private LabRunListener {
 public:
-    using Sink = std::function<void(observe::EventRecord)>;
+    using Sink = std::function<void(events::EventRecord)>;
 
     LabEngine(net::Loop& loop, LabConfig settings, Sink sink);
     ~LabEngine() override;
@@ -34,7 +34,7 @@ public:
     void execute(swim::CommandId id, const LabCommand& command);
     /// Ends at once, live nodes as if killed: calls `done`.
     void finish(const std::function<void()>& done);
-    observe::MemberListing memberListing() const;
+    events::MemberListing memberListing() const;
     void countDropped(std::function<std::uint64_t()> dropped) { m_dropped = std::move(dropped); }
     /// Any thread.
     std::shared_ptr<const LabFrame> frame() const { return m_frames.get(); }
@@ -50,8 +50,8 @@ private:
         std::size_t hosts = 0;
     };
 
-    void onNodeEvent(sim::HostId observer, const observe::SessionEvent& event) override;
-    void report(observe::SessionEvent event) override;
+    void onNodeEvent(sim::HostId observer, const events::SessionEvent& event) override;
+    void report(events::SessionEvent event) override;
     void reply(swim::CommandId id, bool ok, base::LocalizedText text) override;
     void onSeek(base::Instant undoneFrom) override;
     void refresh() override;
@@ -64,11 +64,11 @@ private:
     /// Whoever was looked from has been restarted or has ended.
     void checkViewpointRestart();
     /// The lab is another one to look at.
-    void announceViewpoint(observe::ViewpointChanged change);
+    void announceViewpoint(events::ViewpointChanged change);
     void resync();
     void reportMetrics(swim::CommandId id = 0);
     void tick();
-    void emitEvent(sim::HostId observer, observe::SessionEvent event);
+    void emitEvent(sim::HostId observer, events::SessionEvent event);
 
     void wake();
     void pump();

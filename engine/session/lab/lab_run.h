@@ -3,11 +3,11 @@
 #include <chrono>
 
 #include "engine/base/result.h"
-#include "engine/observe/report.h"
+#include "engine/events/event_record.h"
 #include "engine/session/command.h"
 #include "engine/session/lab.h"
 #include "engine/sim/cluster/lab_world.h"
-#include "engine/sim/timeline/notes.h"
+#include "engine/sim/tracking/lab_journal.h"
 
 namespace swimscope::session {
 
@@ -16,8 +16,8 @@ class LabRunListener {
 public:
     virtual ~LabRunListener() = default;
     /// A node said it.
-    virtual void onNodeEvent(sim::HostId observer, const observe::SessionEvent& event) = 0;
-    virtual void report(observe::SessionEvent event) = 0;
+    virtual void onNodeEvent(sim::HostId observer, const events::SessionEvent& event) = 0;
+    virtual void report(events::SessionEvent event) = 0;
     virtual void reply(swim::CommandId id, bool ok, base::LocalizedText text) = 0;
     void reply(swim::CommandId id, const base::Status& status, base::LocalizedText successText) {
         reply(id, static_cast<bool>(status),

@@ -1,7 +1,7 @@
 #include <cstdio>
 #include <utility>
 
-#include "engine/session/lab/checked_lab.h"
+#include "engine/session/lab/lab_config.h"
 #include "engine/session/limits.h"
 #include "engine/sim/script/fault_text.h"
 

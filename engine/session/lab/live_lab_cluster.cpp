@@ -119,7 +119,7 @@ void LiveCluster::forEachMessage(const std::function<void(const sim::MessageView
     }
 }
 
-void LiveCluster::onEvent(sim::HostId id, base::Instant now, dialect::AppNode::AnyEvent event) {
+void LiveCluster::onEvent(sim::HostId id, base::Instant now, apps::AppNode::AnyEvent event) {
     if (const auto* swimEvent = std::get_if<swim::Event>(&event)) {
         const auto* result = std::get_if<swim::CommandResult>(swimEvent);
         if (result != nullptr && result->id >= sim::kInternalCommandId) {

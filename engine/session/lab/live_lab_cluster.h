@@ -10,12 +10,12 @@
 #include "engine/base/result.h"
 #include "engine/net/loop.h"
 #include "engine/session/lab/live_lab_host.h"
-#include "engine/session/lab/live_lab_wires.h"
+#include "engine/session/lab/live_lab_network.h"
 #include "engine/session/limits.h"
 #include "engine/sim/cluster/fault_applier.h"
 #include "engine/sim/cluster/host_control.h"
 #include "engine/sim/cluster/lab_world.h"
-#include "engine/sim/timeline/notes.h"
+#include "engine/sim/tracking/lab_journal.h"
 
 namespace swimscope::session {
 
@@ -28,7 +28,7 @@ struct LiveClusterOptions {
     /// What the nodes are called and what they tell of themselves; as in a simulation where it is
     /// not set.
     std::function<std::string(sim::HostId)> name = sim::defaultHostName;
-    std::function<dialect::Tags(sim::HostId)> tags;
+    std::function<apps::Tags(sim::HostId)> tags;
     std::size_t maxNodes = kMaxLiveNodes;
 };
 
@@ -41,7 +41,7 @@ class LiveCluster final : public sim::LabWorld, private sim::HostControl {
 public:
     /// What a node of ours said; outcomes of commands that were given an id are among it.
     using EventHandler =
-        std::function<void(sim::HostId host, base::Instant now, dialect::AppNode::AnyEvent event)>;
+        std::function<void(sim::HostId host, base::Instant now, apps::AppNode::AnyEvent event)>;
 
     LiveCluster(net::Loop& loop, LiveClusterOptions options, EventHandler handler);
     ~LiveCluster() override;
@@ -91,7 +91,7 @@ private:
 
     // live_lab_cluster.cpp
     base::Status bindFreePort(LiveHost& host);
-    void onEvent(sim::HostId id, base::Instant now, dialect::AppNode::AnyEvent event);
+    void onEvent(sim::HostId id, base::Instant now, apps::AppNode::AnyEvent event);
     void onSwimEvent(sim::HostId id, base::Instant now, const swim::Event& event);
     void onInternalResult(sim::HostId id, const swim::CommandResult& result);
     void onInitialJoin();

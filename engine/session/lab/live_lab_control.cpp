@@ -2,7 +2,7 @@
 #include <string>
 #include <utility>
 
-#include "engine/dialect/delivery.h"
+#include "engine/apps/delivery.h"
 #include "engine/session/lab/live_lab_cluster.h"
 #include "engine/session/limits.h"
 #include "engine/sim/cluster/needs_simulation.h"
@@ -34,17 +34,17 @@ base::Result<sim::HostId> LiveCluster::addHost(const std::string& name, const st
     const auto id = static_cast<sim::HostId>(m_peers.size() + 1);
     LiveHostConfig plan;
     plan.name = name.empty() ? m_options.name(id) : name;
-    plan.tags = m_options.tags ? m_options.tags(id) : dialect::Tags();
+    plan.tags = m_options.tags ? m_options.tags(id) : apps::Tags();
     plan.options = m_options.cluster.optionsFor(id);
     plan.secrets = m_options.cluster.secrets;
     plan.app = m_options.app;
     m_truth.add(plan.name);
-    m_peers.push_back({std::make_unique<LiveHost>(
-                           m_loop, m_network, id, std::move(plan),
-                           [this, id](base::Instant now, dialect::AppNode::AnyEvent event) {
-                               onEvent(id, now, std::move(event));
-                           }),
-                       {}});
+    m_peers.push_back(
+        {std::make_unique<LiveHost>(m_loop, m_network, id, std::move(plan),
+                                    [this, id](base::Instant now, apps::AppNode::AnyEvent event) {
+                                        onEvent(id, now, std::move(event));
+                                    }),
+         {}});
     if (auto status = bindFreePort(*ownHost(id)); !status) {
         return base::Error{status.error()};
     }
@@ -134,11 +134,11 @@ base::Status LiveCluster::setMeta(sim::HostId id, const base::Bytes& meta) {
 }
 
 base::Result<base::Bytes> LiveCluster::encodeMessage(const sim::SendText& send) {
-    using dialect::Application;
+    using apps::Application;
     const Application recipient = m_options.app != "serf"       ? Application::Unknown
                                   : ownHost(send.to) != nullptr ? Application::SwimscopeOnSerf
                                                                 : Application::Serf;
-    if (auto status = dialect::checkMessage(recipient, send.bytes, send.envelope); !status) {
+    if (auto status = apps::checkMessage(recipient, send.bytes, send.envelope); !status) {
         return base::Error{status.error()};
     }
     if (!send.envelope) {
@@ -149,17 +149,17 @@ base::Result<base::Bytes> LiveCluster::encodeMessage(const sim::SendText& send) 
 }
 
 base::Result<swim::Broadcast> LiveCluster::encodeBroadcast(const sim::BroadcastText& broadcast) {
-    using dialect::Application;
+    using apps::Application;
     const Application recipients =
         m_options.app == "serf" ? Application::Serf : Application::Unknown;
-    if (auto status = dialect::checkMessage(recipients, broadcast.bytes, broadcast.envelope);
+    if (auto status = apps::checkMessage(recipients, broadcast.bytes, broadcast.envelope);
         !status) {
         return base::Error{status.error()};
     }
     if (!broadcast.envelope) {
         return swim::Broadcast{broadcast.bytes};
     }
-    dialect::AppProtocol& sender = ownHost(broadcast.host)->appNode().protocol();
+    apps::AppProtocol& sender = ownHost(broadcast.host)->appNode().protocol();
     return sender.wrapBroadcast(broadcast.bytes, "text/plain", std::chrono::system_clock::now());
 }
 

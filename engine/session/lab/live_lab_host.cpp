@@ -7,16 +7,16 @@
 namespace swimscope::session {
 
 struct LiveHost::Process {
-    Process(LiveHost& host, swim::Options options, dialect::AppOptions appOptions,
+    Process(LiveHost& host, swim::Options options, apps::AppOptions appOptions,
             std::unique_ptr<net::Sockets> sockets)
         : appNode(std::move(options), host.m_config.secrets.security(),
-                  dialect::makeAppProtocol(host.m_config.app, std::move(appOptions)), randomSeed()),
+                  apps::makeAppProtocol(host.m_config.app, std::move(appOptions)), randomSeed()),
           gate(host.m_network.makeGate(host.m_id, host.m_processingDelay)),
           gated(appNode, *gate),
           driver(host.m_loop, std::move(sockets), gated,
                  [&host](base::Instant now) { host.drain(now); }) {}
 
-    dialect::AppNode appNode;
+    apps::AppNode appNode;
     std::unique_ptr<net::TrafficGate> gate;
     net::GatedMachine gated;
     net::Driver driver;
@@ -53,7 +53,7 @@ void LiveHost::start() {
     options.name = m_config.name;
     options.advertise = m_address;
     options.bindPort = m_address.port;
-    dialect::AppOptions appOptions;
+    apps::AppOptions appOptions;
     appOptions.nodeName = m_config.name;
     if (!m_config.meta.empty()) {
         appOptions.meta = m_config.meta;
@@ -78,7 +78,7 @@ const swim::Node& LiveHost::node() const {
     return std::as_const(m_process->appNode).node();
 }
 
-dialect::AppNode& LiveHost::appNode() {
+apps::AppNode& LiveHost::appNode() {
     return m_process->appNode;
 }
 
@@ -156,7 +156,7 @@ void LiveHost::flush() {
 
 void LiveHost::drain(base::Instant now) {
     m_process->appNode.takeEvents(m_events);
-    for (dialect::AppNode::AnyEvent& event : m_events) {
+    for (apps::AppNode::AnyEvent& event : m_events) {
         m_onEvent(now, std::move(event));
     }
     m_events.clear();

@@ -7,13 +7,13 @@
 #include <string>
 #include <vector>
 
-#include "engine/dialect/dialect_node.h"
+#include "engine/apps/app_node.h"
 #include "engine/net/driver.h"
 #include "engine/net/gated_machine.h"
 #include "engine/net/loop.h"
 #include "engine/net/port_holder.h"
 #include "engine/net/sockets.h"
-#include "engine/session/lab/live_lab_wires.h"
+#include "engine/session/lab/live_lab_network.h"
 #include "engine/sim/cluster/host.h"
 
 namespace swimscope::session {
@@ -27,7 +27,7 @@ struct LiveHostConfig {
     /// "plain" or "serf".
     std::string app = "plain";
     base::Bytes meta;
-    dialect::Tags tags;
+    apps::Tags tags;
 };
 
 /// One node of a live lab on its own sockets: a process that can be killed, stopped and made late,
@@ -35,7 +35,7 @@ struct LiveHostConfig {
 /// It is one class because whatever happens to a process happens to one node and its sockets.
 class LiveHost {
 public:
-    using OnEvent = std::function<void(base::Instant now, dialect::AppNode::AnyEvent event)>;
+    using OnEvent = std::function<void(base::Instant now, apps::AppNode::AnyEvent event)>;
 
     LiveHost(net::Loop& loop, LiveNetwork& network, sim::HostId id, LiveHostConfig config,
              OnEvent onEvent);
@@ -60,7 +60,7 @@ public:
     std::uint32_t generation() const { return m_generation; }
     /// Only while it runs.
     const swim::Node& node() const;
-    dialect::AppNode& appNode();
+    apps::AppNode& appNode();
     void command(swim::CommandId id, swim::Command command);
     /// The dialect was given something to say: lets the node notice.
     void wake();
@@ -102,7 +102,7 @@ private:
     sim::Latency m_processingDelay;
     std::uint32_t m_generation = 0;
     bool m_leaving = false;
-    std::vector<dialect::AppNode::AnyEvent> m_events;
+    std::vector<apps::AppNode::AnyEvent> m_events;
 };
 
 }  // namespace swimscope::session

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "engine/base/seed.h"
-#include "engine/session/lab/guest_programs.h"
+#include "engine/session/lab/example_programs.h"
 #include "engine/session/settings.h"
 
 namespace swimscope::session {
@@ -45,13 +45,13 @@ LiveRun::LiveRun(net::Loop& loop, const LabConfig& settings, LabRunListener& lis
     : m_config(settings),
       m_listener(listener),
       m_cluster(loop, makeClusterOptions(settings),
-                [this](sim::HostId host, base::Instant, dialect::AppNode::AnyEvent event) {
+                [this](sim::HostId host, base::Instant, apps::AppNode::AnyEvent event) {
                     onNodeEvent(host, std::move(event));
                 }),
       m_externalMonitor(loop, m_cluster, [this](bool isolated, base::Phrase text) {
-          using Severity = observe::SessionNotice::Severity;
-          m_listener.report(observe::SessionNotice{isolated ? Severity::Warning : Severity::Info,
-                                                   std::move(text)});
+          using Severity = events::SessionNotice::Severity;
+          m_listener.report(events::SessionNotice{isolated ? Severity::Warning : Severity::Info,
+                                                  std::move(text)});
       }) {}
 
 LiveRun::~LiveRun() = default;
@@ -71,8 +71,8 @@ base::Status LiveRun::bind() {
 
 void LiveRun::begin() {
     m_listener.report(
-        observe::SessionNotice{observe::SessionNotice::Severity::Info,
-                               formatInvitation(*m_invitation, m_config.settings.app)});
+        events::SessionNotice{events::SessionNotice::Severity::Info,
+                              formatInvitation(*m_invitation, m_config.settings.app)});
     m_cluster.start();
     m_externalMonitor.start();
 }
@@ -82,7 +82,7 @@ void LiveRun::close() {
     m_cluster.close();
 }
 
-void LiveRun::onNodeEvent(sim::HostId host, dialect::AppNode::AnyEvent event) {
+void LiveRun::onNodeEvent(sim::HostId host, apps::AppNode::AnyEvent event) {
     const auto* swimEvent = std::get_if<swim::Event>(&event);
     if (swimEvent != nullptr && std::holds_alternative<swim::CommandResult>(*swimEvent)) {
         // Only what a person asked for has an id that is not the cluster's own.
@@ -92,7 +92,7 @@ void LiveRun::onNodeEvent(sim::HostId host, dialect::AppNode::AnyEvent event) {
     if (swimEvent == nullptr || !std::holds_alternative<swim::MessageReceived>(*swimEvent)) {
         m_listener.onNodeEvent(
             host,
-            std::visit([](auto& item) { return observe::SessionEvent(std::move(item)); }, event));
+            std::visit([](auto& item) { return events::SessionEvent(std::move(item)); }, event));
     }
 }
 

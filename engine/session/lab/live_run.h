@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "engine/net/loop.h"
-#include "engine/session/lab/checked_lab.h"
-#include "engine/session/lab/guest_watch.h"
+#include "engine/session/lab/external_node_monitor.h"
+#include "engine/session/lab/lab_config.h"
 #include "engine/session/lab/lab_run.h"
 #include "engine/session/lab/live_lab_cluster.h"
 
@@ -44,7 +44,7 @@ public:
     void fillFrame(LabFrame& frame) override;
 
 private:
-    void onNodeEvent(sim::HostId host, dialect::AppNode::AnyEvent event);
+    void onNodeEvent(sim::HostId host, apps::AppNode::AnyEvent event);
     /// What a command is to a node; an error is one sentence.
     base::Result<swim::Command> toNodeCommand(sim::HostId host, const SessionCommand& command);
 

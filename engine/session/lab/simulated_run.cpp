@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/session/lab/time_command_handler.h"
+#include "engine/session/lab/playback_command_handler.h"
 #include "engine/session/limits.h"
 
 namespace swimscope::session {
@@ -22,7 +22,7 @@ void SimulatedRun::create() {
     m_timeline = std::make_unique<sim::Timeline>(m_config.script, m_config.run.actions);
     // One without a name of its own stays what it is called.
     static_cast<void>(m_timeline->rename(1, m_config.run.name));
-    m_timeline->setEventHandler([this](const observe::EventRecord& report) {
+    m_timeline->setEventHandler([this](const events::EventRecord& report) {
         const auto* event = std::get_if<swim::Event>(&report.event);
         // What nodes were told by interventions is nobody's command.
         if (event != nullptr && !std::holds_alternative<swim::CommandResult>(*event)) {
@@ -116,16 +116,16 @@ void SimulatedRun::finishTask() {
     }
     const std::uint64_t hash = m_timeline->run().cluster().traceHash();
     if (task.hash && *task.hash != hash) {
-        m_listener.report(observe::SessionNotice{
-            observe::SessionNotice::Severity::Error,
+        m_listener.report(events::SessionNotice{
+            events::SessionNotice::Severity::Error,
             base::phrase("the saved run does not come out as it did: its "
                          "trace hash was {0} and is {1}",
                          sim::formatHash(*task.hash), sim::formatHash(hash))});
     } else if (task.hash) {
         m_listener.report(
-            observe::SessionNotice{observe::SessionNotice::Severity::Info,
-                                   base::phrase("the saved run came out as it did, trace hash {0}",
-                                                sim::formatHash(hash))});
+            events::SessionNotice{events::SessionNotice::Severity::Info,
+                                  base::phrase("the saved run came out as it did, trace hash {0}",
+                                               sim::formatHash(hash))});
     }
     if (task.id != 0) {
         m_listener.reply(task.id, true, task.resultText);

@@ -6,7 +6,7 @@
 
 #include "engine/net/loop.h"
 #include "engine/session/lab/background_runs.h"
-#include "engine/session/lab/checked_lab.h"
+#include "engine/session/lab/lab_config.h"
 #include "engine/session/lab/lab_run.h"
 #include "engine/session/lab/pacer.h"
 #include "engine/sim/timeline/timeline.h"

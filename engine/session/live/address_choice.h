@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "engine/base/address.h"
-#include "engine/base/sentence.h"
-#include "engine/net/own_address.h"
+#include "engine/base/phrase.h"
+#include "engine/net/local_address.h"
 
 /// Which address peers are told to dial.
 namespace swimscope::session {

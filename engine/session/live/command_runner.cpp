@@ -5,10 +5,10 @@
 #include <type_traits>
 #include <utility>
 
+#include "engine/apps/consul/consul_event.h"
+#include "engine/apps/member_role.h"
 #include "engine/base/seed.h"
-#include "engine/diagnosis/wording.h"
-#include "engine/dialect/consul_event.h"
-#include "engine/dialect/member_role.h"
+#include "engine/diagnosis/formatting.h"
 #include "engine/session/entropy.h"
 #include "engine/session/settings.h"
 #include "engine/swim/limits.h"
@@ -66,10 +66,10 @@ void CommandRunner::operator()(const SetModeCommand& set) {
     if (set.mode) {
         return m_engine.setMode(m_id, *set.mode);
     }
-    const observe::ConnectionState& now = m_engine.m_connection;
+    const events::ConnectionState& now = m_engine.m_connection;
     reply(true,
-          base::phrase("{0}, {1} for {2}. {3}", base::verbatim(observe::accessModeName(now.mode)),
-                       base::verbatim(observe::connectionStateName(now.kind)),
+          base::phrase("{0}, {1} for {2}. {3}", base::verbatim(events::accessModeName(now.mode)),
+                       base::verbatim(events::connectionStateName(now.kind)),
                        base::formatDuration(m_engine.m_loop.now() - now.since), now.text));
 }
 
@@ -96,7 +96,7 @@ void CommandRunner::operator()(const LeaveCommand&) {
 
 void CommandRunner::operator()(const MembersCommand&) {
     m_engine.m_monitor->analyzer().evaluate();
-    observe::MemberListing listing = m_engine.memberListing();
+    events::MemberListing listing = m_engine.memberListing();
     listing.id = m_id;
     const base::Phrase text = summarizeMembers(listing.members);
     m_engine.report(std::move(listing));
@@ -107,9 +107,9 @@ std::string_view CommandRunner::stateName() {
     return app().name() == "serf" ? "serf" : controller().stateName();
 }
 
-std::set<dialect::Application> CommandRunner::findApplications(
+std::set<apps::Application> CommandRunner::findApplications(
     const std::optional<std::string>& recipient) {
-    std::set<dialect::Application> applications;
+    std::set<apps::Application> applications;
     for (const swim::Member& peer : std::as_const(controller()).host().appNode().node().members()) {
         const std::string name(peer.name());
         if (recipient
@@ -117,7 +117,7 @@ std::set<dialect::Application> CommandRunner::findApplications(
                 : name == m_engine.m_settings.settings.name || peer.state == swim::State::Left) {
             continue;
         }
-        dialect::MemberRole role = dialect::describeMember(peer.identity->meta());
+        apps::MemberRole role = apps::describeMember(peer.identity->meta());
         if (m_engine.m_demo && m_engine.m_demo->contains(name)) {
             role.product = "Swimscope";
         } else if (const auto* polled = m_engine.m_monitor->analyzer().status().find(name);
@@ -125,15 +125,14 @@ std::set<dialect::Application> CommandRunner::findApplications(
             // Alertmanager has no metadata; only its polled state identifies it.
             role = *polled->role();
         }
-        applications.insert(dialect::detectApplication(name, role, stateName()));
+        applications.insert(apps::detectApplication(name, role, stateName()));
     }
     return applications;
 }
 
 void CommandRunner::operator()(const SendCommand& send) {
-    for (const dialect::Application application : findApplications(send.node)) {
-        if (auto status = dialect::checkMessage(application, send.payload, send.envelope);
-            !status) {
+    for (const apps::Application application : findApplications(send.node)) {
+        if (auto status = apps::checkMessage(application, send.payload, send.envelope); !status) {
             return reply(false, status.error());
         }
     }
@@ -150,13 +149,13 @@ void CommandRunner::operator()(const SendCommand& send) {
 }
 
 void CommandRunner::operator()(const BroadcastCommand& broadcast) {
-    using dialect::Application;
+    using apps::Application;
     const std::set<Application> applications = findApplications();
     std::vector<Application> recipients(applications.begin(), applications.end());
     // The broadcast stays queued, so it can also reach a node that joins later.
-    recipients.push_back(dialect::detectApplication({}, {}, stateName()));
+    recipients.push_back(apps::detectApplication({}, {}, stateName()));
     for (const Application application : recipients) {
-        if (auto status = dialect::checkMessage(application, broadcast.payload, broadcast.envelope);
+        if (auto status = apps::checkMessage(application, broadcast.payload, broadcast.envelope);
             !status) {
             return reply(false, status.error());
         }
@@ -173,22 +172,22 @@ void CommandRunner::operator()(const BroadcastCommand& broadcast) {
 }
 
 void CommandRunner::operator()(const UserEventCommand& event) {
-    const std::set<dialect::Application> applications = findApplications();
+    const std::set<apps::Application> applications = findApplications();
     if (applications.empty() && app().name() == "serf") {
         // The encoding depends on the application of the peers.
         return reply(false, base::phrase("Cannot send: no other node is known."));
     }
-    for (const dialect::Application application : applications) {
-        if (auto status = dialect::checkUserEvent(application); !status) {
+    for (const apps::Application application : applications) {
+        if (auto status = apps::checkUserEvent(application); !status) {
             return reply(false, status.error());
         }
     }
     std::string consulId;
-    dialect::SerfSlotEvent encoded{event.name, event.payload};
-    if (applications.contains(dialect::Application::Consul) && !event.name.empty()) {
+    apps::SerfSlotEvent encoded{event.name, event.payload};
+    if (applications.contains(apps::Application::Consul) && !event.name.empty()) {
         base::Random random(randomSeed());
-        consulId = dialect::makeConsulEventId(random);
-        encoded = dialect::encodeConsulEvent(consulId, event.name, event.payload);
+        consulId = apps::makeConsulEventId(random);
+        encoded = apps::encodeConsulEvent(consulId, event.name, event.payload);
     }
     auto wrapped = app().wrapEvent(encoded.name, encoded.payload, event.coalesce);
     if (wrapped) {
@@ -259,14 +258,14 @@ void CommandRunner::operator()(const PingCommand& ping) {
     sendToNode(std::move(request));
 }
 
-void CommandRunner::storeMetadata(dialect::Tags tags, base::Bytes meta) {
+void CommandRunner::storeMetadata(apps::Tags tags, base::Bytes meta) {
     LiveSettings& settings = m_engine.m_settings.settings;
     settings.tags = std::move(tags);
     settings.meta = meta.empty() ? std::nullopt : std::optional(std::move(meta));
     controller().storeMetadata(settings);
 }
 
-std::optional<base::Phrase> CommandRunner::findTagRefusal(const dialect::Tags& tags) {
+std::optional<base::Phrase> CommandRunner::findTagRefusal(const apps::Tags& tags) {
     const auto valueOf = [&tags](const char* key) {
         const auto tag = tags.find(key);
         return tag == tags.end() ? std::string() : tag->second;
@@ -276,7 +275,7 @@ std::optional<base::Phrase> CommandRunner::findTagRefusal(const dialect::Tags& t
     }
     // Consul's merge delegate also filters alive messages (protocol.md 8.6).
     for (const swim::Member& peer : std::as_const(controller()).host().appNode().node().members()) {
-        const dialect::MemberRole role = dialect::describeMember(peer.identity->meta());
+        const apps::MemberRole role = apps::describeMember(peer.identity->meta());
         if (role.product == "Consul" && role.datacenter != valueOf("dc")) {
             return base::phrase("Cannot set the tags: Consul discards role=node without dc={0}.",
                                 role.datacenter);
@@ -286,7 +285,7 @@ std::optional<base::Phrase> CommandRunner::findTagRefusal(const dialect::Tags& t
 }
 
 void CommandRunner::operator()(const SetMetaCommand& set) {
-    if (auto reason = findTagRefusal(dialect::readTagsAsSerf(set.meta))) {
+    if (auto reason = findTagRefusal(apps::readTagsAsSerf(set.meta))) {
         return reply(false, *std::move(reason));
     }
     const base::Status status = app().setMeta(set.meta);
@@ -300,9 +299,9 @@ void CommandRunner::operator()(const SetMetaCommand& set) {
 }
 
 void CommandRunner::operator()(const SetTagsCommand& set) {
-    dialect::Tags tags = app().tags();
+    apps::Tags tags = app().tags();
     for (const auto& [key, value] : set.tags) {
-        if (value.empty() && key == dialect::kSwimscopeTag && !tags.contains(key)) {
+        if (value.empty() && key == apps::kSwimscopeTag && !tags.contains(key)) {
             return reply(false, base::phrase("Cannot remove the swimscope tag. Run meta TEXT to "
                                              "replace the whole metadata."));
         }
@@ -337,7 +336,7 @@ void CommandRunner::operator()(const HealthCommand&) {
     const swim::Node& node = std::as_const(controller()).host().appNode().node();
     const std::uint32_t score = node.counters().health;
     const std::uint32_t maxScore = node.options().awarenessMaxMultiplier - 1;
-    observe::NodeMetrics metrics = m_engine.collectMetrics();
+    events::NodeMetrics metrics = m_engine.collectMetrics();
     metrics.id = m_id;
     m_engine.report(metrics);
     reply(true, score == 0 ? base::phrase("health score 0 (healthy)")
@@ -422,14 +421,14 @@ void CommandRunner::operator()(const ConnectivityCommand& measure) {
                      base::phrase("at Peek we only read, and this sends {0} datagrams to {1} "
                                   "members, who then ping each other; \"links --yes\" goes on, and "
                                   "after \"contact tap\" nobody asks",
-                                  observe::connectivityPacketCount(members), members));
+                                  events::connectivityPacketCount(members), members));
     }
-    m_engine.m_monitor->submit(m_id, watch::MeasureConnectivity{});
+    m_engine.m_monitor->submit(m_id, poller::MeasureConnectivity{});
 }
 
-void CommandRunner::operator()(const watch::PollerCommand& command) {
+void CommandRunner::operator()(const poller::PollerCommand& command) {
     // Who taps by hand is at Tap, and everybody sees that.
-    const auto* sample = std::get_if<watch::SampleGossip>(&command);
+    const auto* sample = std::get_if<poller::SampleGossip>(&command);
     if (sample != nullptr && !m_engine.m_controller && m_engine.m_settings.settings.autoStart) {
         return m_engine.setMode(
             m_id, sample->perSecond < 0 ? AccessMode::ObserveTcp : AccessMode::Observe);
@@ -450,7 +449,7 @@ void CommandRunner::reply(const base::Status& status, base::LocalizedText succes
           status ? std::move(successText) : base::LocalizedText(status.error()));
 }
 
-dialect::AppProtocol& CommandRunner::app() {
+apps::AppProtocol& CommandRunner::app() {
     return controller().host().appNode().protocol();
 }
 

@@ -4,7 +4,7 @@
 #include <set>
 #include <string>
 
-#include "engine/dialect/delivery.h"
+#include "engine/apps/delivery.h"
 #include "engine/session/command.h"
 #include "engine/session/live/live_engine.h"
 
@@ -37,7 +37,7 @@ public:
     void operator()(const AcknowledgeCommand& command);
     void operator()(const LocateFailedCommand&);
     void operator()(const ConnectivityCommand& measure);
-    void operator()(const watch::PollerCommand& command);
+    void operator()(const poller::PollerCommand& command);
 
 private:
     JoinController& controller() { return *m_engine.m_controller; }
@@ -48,18 +48,18 @@ private:
     /// What is new about us.
     void announceMetadata();
     /// Returns the application of `recipient`, or by default of every peer that has not left.
-    std::set<dialect::Application> findApplications(
+    std::set<apps::Application> findApplications(
         const std::optional<std::string>& recipient = std::nullopt);
-    /// Returns the cluster's state format, for dialect::detectApplication().
+    /// Returns the cluster's state format, for apps::detectApplication().
     std::string_view stateName();
     /// Returns why the local node must not announce `tags`, if there is a reason.
-    std::optional<base::Phrase> findTagRefusal(const dialect::Tags& tags);
+    std::optional<base::Phrase> findTagRefusal(const apps::Tags& tags);
     void reportProgress(base::Phrase text);
     void reply(bool ok, base::LocalizedText text);
     void reply(const base::Status& status, base::LocalizedText successText);
-    dialect::AppProtocol& app();
+    apps::AppProtocol& app();
     /// What was announced by hand is announced again by every later node of this session.
-    void storeMetadata(dialect::Tags tags, base::Bytes meta);
+    void storeMetadata(apps::Tags tags, base::Bytes meta);
     void listKeys();
 
     LiveEngine& m_engine;

@@ -11,7 +11,7 @@ constexpr base::Duration kFormTimeout = std::chrono::seconds(5);
 constexpr std::array kRoles{"web", "db", "cache", "queue"};
 constexpr std::array kZones{"north", "south", "west"};
 
-dialect::Tags makeTags(sim::HostId id) {
+apps::Tags makeTags(sim::HostId id) {
     const std::size_t index = sim::indexOf(id);
     return {{"role", kRoles[index % kRoles.size()]}, {"zone", kZones[index % kZones.size()]}};
 }
@@ -33,7 +33,7 @@ LiveClusterOptions makeClusterOptions(const LiveSettings& settings) {
 DemoCluster::DemoCluster(net::Loop& loop, const LiveSettings& settings, OnChange onChange)
     : m_loop(loop),
       m_cluster(loop, makeClusterOptions(settings),
-                [](sim::HostId, base::Instant, const dialect::AppNode::AnyEvent&) {}),
+                [](sim::HostId, base::Instant, const apps::AppNode::AnyEvent&) {}),
       m_onChange(std::move(onChange)) {}
 
 base::Status DemoCluster::startNodes() {

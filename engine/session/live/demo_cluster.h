@@ -4,7 +4,7 @@
 #include <string>
 
 #include "engine/base/result.h"
-#include "engine/observe/report.h"
+#include "engine/events/event_record.h"
 #include "engine/session/lab/live_lab_cluster.h"
 #include "engine/session/settings.h"
 
@@ -14,7 +14,7 @@ namespace swimscope::session {
 /// outside. Lives on the loop's thread.
 class DemoCluster {
 public:
-    using OnChange = std::function<void(const observe::DemoNode&)>;
+    using OnChange = std::function<void(const events::DemoNode&)>;
 
     /// `settings` says how many and how they speak (timing, keys, label, dialect).
     DemoCluster(net::Loop& loop, const LiveSettings& settings, OnChange onChange);

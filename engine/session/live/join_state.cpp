@@ -4,10 +4,10 @@
 
 namespace swimscope::session {
 
-std::optional<observe::ConnectionState> JoinStateTracker::update(base::Instant now,
-                                                                 const JoinInputs& inputs) {
-    observe::ConnectionState next;
-    next.mode = observe::AccessMode::Join;
+std::optional<events::ConnectionState> JoinStateTracker::update(base::Instant now,
+                                                                const JoinInputs& inputs) {
+    events::ConnectionState next;
+    next.mode = events::AccessMode::Join;
     next.kind = classify(now, inputs);
     next.since = m_initialized && next.kind == m_state.kind ? m_state.since : now;
     next.listedBy = inputs.listedBy;

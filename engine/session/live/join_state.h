@@ -4,7 +4,7 @@
 #include <string>
 
 #include "engine/base/address.h"
-#include "engine/observe/contact.h"
+#include "engine/events/connection_state.h"
 
 namespace swimscope::session {
 
@@ -57,17 +57,17 @@ public:
     static constexpr base::Duration kNameConflictTimeout = std::chrono::seconds(120);
 
     /// The state when it is another one than before, or when its words have changed.
-    std::optional<observe::ConnectionState> update(base::Instant now, const JoinInputs& inputs);
-    const observe::ConnectionState& state() const { return m_state; }
+    std::optional<events::ConnectionState> update(base::Instant now, const JoinInputs& inputs);
+    const events::ConnectionState& state() const { return m_state; }
     /// Nobody has taken us in, or had not when we left.
     bool isOutside() const { return m_isOutside; }
 
 private:
-    using Kind = observe::ConnectionState::Kind;
+    using Kind = events::ConnectionState::Kind;
     Kind classify(base::Instant now, const JoinInputs& inputs);
     base::Phrase describe(Kind kind, const JoinInputs& inputs) const;
 
-    observe::ConnectionState m_state;
+    events::ConnectionState m_state;
     bool m_initialized = false;
     bool m_isOutside = true;
     /// Somebody has listed us in this life.

@@ -4,15 +4,15 @@
 #include <unordered_set>
 #include <utility>
 
-#include "engine/diagnosis/member_from_row.h"
-#include "engine/dialect/member_role.h"
+#include "engine/apps/member_role.h"
+#include "engine/diagnosis/member_conversion.h"
 #include "engine/session/entropy.h"
 #include "engine/session/limits.h"
 #include "engine/session/live/command_runner.h"
 
 namespace swimscope::session {
 
-using observe::AccessMode;
+using events::AccessMode;
 
 namespace {
 
@@ -22,7 +22,7 @@ std::optional<base::Endpoint> findNameOwner(const std::string& name,
     const diagnosis::MemberStatus* member = status.find(name);
     const bool answers = member && member->verdict() == diagnosis::Verdict::Alive &&
                          !member->nodeVerdict().indirect && member->hasRecord() &&
-                         !dialect::isSwimscope(member->identity()->meta());
+                         !apps::isSwimscope(member->identity()->meta());
     return answers ? std::optional(member->address()) : std::nullopt;
 }
 
@@ -74,13 +74,13 @@ base::Status LiveEngine::bind() {
     }
     m_monitor = std::make_unique<ClusterMonitor>(
         m_loop, m_settings,
-        [this](observe::SessionEvent event) { onMonitorEvent(std::move(event)); });
+        [this](events::SessionEvent event) { onMonitorEvent(std::move(event)); });
     return m_monitor->bind();
 }
 
 base::Status LiveEngine::createDemo() {
     m_demo = std::make_unique<DemoCluster>(m_loop, m_settings.settings,
-                                           [this](const observe::DemoNode& node) { report(node); });
+                                           [this](const events::DemoNode& node) { report(node); });
     base::Status status = m_demo->startNodes();
     if (status) {
         m_settings.settings.seeds.push_back(m_demo->seed());
@@ -92,20 +92,20 @@ base::Status LiveEngine::createLocalNode() {
     m_controller = std::make_unique<JoinController>(
         m_loop, m_settings,
         JoinController::Hooks{
-            [this](base::Instant now, dialect::AppNode::AnyEvent event) {
+            [this](base::Instant now, apps::AppNode::AnyEvent event) {
                 onNodeEvent(now, std::move(event));
             },
-            [this](observe::SessionEvent event) { onControllerEvent(std::move(event)); },
+            [this](events::SessionEvent event) { onControllerEvent(std::move(event)); },
             [this](const std::string& seed) {
-                m_monitor->submitInternal(watch::CheckEndpoint{seed, {}});
+                m_monitor->submitInternal(poller::CheckEndpoint{seed, {}});
             },
             [this](base::Duration every) {
-                m_monitor->submitInternal(watch::RunReverseProbes{every});
+                m_monitor->submitInternal(poller::RunReverseProbes{every});
             },
             [this](const base::LocalizedText& reason) { onLocalNodeLost(reason); },
             [this](const std::string& at) {
                 if (!at.empty()) {
-                    return m_monitor->submitInternal(watch::FetchMembers{at});
+                    return m_monitor->submitInternal(poller::FetchMembers{at});
                 }
                 m_monitor->requestPoll();
             },
@@ -118,11 +118,11 @@ base::Status LiveEngine::createLocalNode() {
             },
             [this](const base::Endpoint& agent, std::uint64_t queryLTime) {
                 const auto id = static_cast<std::uint32_t>(randomSeed());
-                m_monitor->submitInternal(watch::SendAppQuery{
+                m_monitor->submitInternal(poller::SendAppQuery{
                     agent,
-                    dialect::encodeAddressQuery(m_settings.settings.name, queryLTime, id,
-                                                m_monitor->address()),
-                    static_cast<std::uint8_t>(dialect::SerfType::QueryResponse)});
+                    apps::encodeAddressQuery(m_settings.settings.name, queryLTime, id,
+                                             m_monitor->address()),
+                    static_cast<std::uint8_t>(apps::SerfType::QueryResponse)});
             }});
     base::Status status = m_controller->bind();
     if (!status) {
@@ -147,9 +147,8 @@ void LiveEngine::start() {
 
 void LiveEngine::warnAboutTags() {
     if (auto warning = catalogWarning(m_settings.settings)) {
-        report(observe::SessionNotice{observe::SessionNotice::Severity::Warning,
-                                      *std::move(warning),
-                                      /*persistent=*/true});
+        report(events::SessionNotice{events::SessionNotice::Severity::Warning, *std::move(warning),
+                                     /*persistent=*/true});
     }
 }
 
@@ -167,7 +166,7 @@ void LiveEngine::startLocalNode() {
 void LiveEngine::attachToMonitor() {
     m_monitor->attachLocalNode(
         m_settings.settings.name, m_controller->bound(), m_controller->address(),
-        [this](const watch::GossipMessage& message) {
+        [this](const poller::GossipMessage& message) {
             if (m_controller) {
                 m_controller->host().injectGossip(message);
             }
@@ -177,7 +176,7 @@ void LiveEngine::attachToMonitor() {
         });
 }
 
-watch::MemberViewRef LiveEngine::readLocalView(base::Instant now, const base::Endpoint& target) {
+poller::MemberViewRef LiveEngine::readLocalView(base::Instant now, const base::Endpoint& target) {
     // Before it is started it does not even know itself.
     const bool runs =
         m_controller && std::as_const(*m_controller).host().appNode().node().liveCount() > 0;
@@ -186,8 +185,8 @@ watch::MemberViewRef LiveEngine::readLocalView(base::Instant now, const base::En
 
 /// Whom the others do not take in is nobody's member: then our node's table is no observer's, and
 /// the cluster is shown as to somebody who only reads.
-void LiveEngine::onControllerEvent(observe::SessionEvent event) {
-    if (std::holds_alternative<observe::SessionStarted>(event) && isAdmitted()) {
+void LiveEngine::onControllerEvent(events::SessionEvent event) {
+    if (std::holds_alternative<events::SessionStarted>(event) && isAdmitted()) {
         m_monitor->onLocalNodeMoved(m_settings.settings.name, m_controller->bound(),
                                     m_controller->address());
     }
@@ -203,11 +202,11 @@ void LiveEngine::onControllerEvent(observe::SessionEvent event) {
 
 bool LiveEngine::isAdmitted() const {
     return m_controller && !m_controller->isUnreachable() &&
-           m_connection.kind != observe::ConnectionState::Kind::Refused;
+           m_connection.kind != events::ConnectionState::Kind::Refused;
 }
 
 void LiveEngine::reportObserving() {
-    observe::SessionStarted started;
+    events::SessionStarted started;
     started.address = m_monitor->address();
     started.app = m_settings.settings.app;
     started.label = m_settings.settings.label;
@@ -272,8 +271,8 @@ base::Status LiveEngine::enterJoinMode(const std::optional<base::Endpoint>& owne
     status = status ? createLocalNode() : status;
     if (!status) {
         m_settings.settings.mode = before;
-        report(observe::SessionNotice{
-            observe::SessionNotice::Severity::Error,
+        report(events::SessionNotice{
+            events::SessionNotice::Severity::Error,
             base::phrase("We have not joined, and only read: {0}.", status.error())});
         return status;
     }
@@ -283,7 +282,7 @@ base::Status LiveEngine::enterJoinMode(const std::optional<base::Endpoint>& owne
     if (m_settings.settings.seeds.size() > 1) {
         // A new one may lead into another cluster than the one that we have read.
         for (const std::string& seed : m_settings.settings.seeds) {
-            m_monitor->submitInternal(watch::FetchMembers{seed});
+            m_monitor->submitInternal(poller::FetchMembers{seed});
         }
     }
     // Whatever tables say of an earlier node of ours, this one runs.
@@ -311,9 +310,9 @@ base::Status LiveEngine::pickFreeName(const base::Endpoint& owner) {
                                         name, owner.toString())};
     }
     const std::string free = findFreeName();
-    report(observe::SessionNotice{observe::SessionNotice::Severity::Info,
-                                  base::phrase("The name {0} is taken by {1}, so we join as {2}.",
-                                               name, owner.toString(), free)});
+    report(events::SessionNotice{events::SessionNotice::Severity::Info,
+                                 base::phrase("The name {0} is taken by {1}, so we join as {2}.",
+                                              name, owner.toString(), free)});
     name = free;
     return {};
 }
@@ -344,8 +343,8 @@ void LiveEngine::renameAfterConflict(const base::Endpoint& claimant) {
     }
     LiveSettings& settings = m_settings.settings;
     const std::string free = findFreeName();
-    report(observe::SessionNotice{
-        observe::SessionNotice::Severity::Warning,
+    report(events::SessionNotice{
+        events::SessionNotice::Severity::Warning,
         base::phrase("Name conflict: the agent at {1} also uses the name {0}. The local node "
                      "rejoins as {2}. Check that agent: if it has stopped gossiping, restart it "
                      "about a minute after {0} is listed as failed.",
@@ -380,7 +379,7 @@ void LiveEngine::addSeeds(const std::vector<std::string>& seeds) {
 }
 
 void LiveEngine::retryUnackedLeave() {
-    using Kind = observe::ConnectionState::Kind;
+    using Kind = events::ConnectionState::Kind;
     const bool active = m_controller && !m_controller->isLeaving() && !m_controller->hasLeft();
     if (m_modeAfterRetry && active &&
         (m_connection.kind == Kind::Joined || m_connection.kind == Kind::Refused)) {
@@ -395,8 +394,8 @@ void LiveEngine::retryUnackedLeave() {
         m_pendingLeave.reset();
         return;
     }
-    report(observe::SessionNotice{
-        observe::SessionNotice::Severity::Info,
+    report(events::SessionNotice{
+        events::SessionNotice::Severity::Info,
         base::phrase("Nobody heard our goodbye, and the others miss us: we join "
                      "for a moment and say it again.")});
     const AccessMode mode = m_settings.settings.mode;
@@ -424,8 +423,8 @@ void LiveEngine::finishModeChange() {
 }
 
 void LiveEngine::onLocalNodeLost(const base::LocalizedText& reason) {
-    report(observe::SessionNotice{
-        observe::SessionNotice::Severity::Error,
+    report(events::SessionNotice{
+        events::SessionNotice::Severity::Error,
         base::phrase("We are no longer a member, and only read: {0}.", reason.phrase())});
     m_pendingMode = AccessMode::Observe;
     finishModeChange();
@@ -452,7 +451,7 @@ base::Status LiveEngine::saveUnackedLeave() {
 /// What was read before a goodbye tells nothing of it.
 void LiveEngine::pruneAckedLeaves() {
     const bool viewsAreCurrent =
-        !m_controller || m_connection.kind == observe::ConnectionState::Kind::Joined;
+        !m_controller || m_connection.kind == events::ConnectionState::Kind::Joined;
     if (!m_pendingLeave && viewsAreCurrent) {
         m_unackedLeaves.prune(m_monitor->analyzer().status());
     }
@@ -481,8 +480,8 @@ void LiveEngine::leaveAndSwitchMode(AccessMode mode, swim::CommandId id) {
     m_pendingMode = mode;
     m_afterLeave = [this] {
         if (const base::Status saved = saveUnackedLeave(); !saved) {
-            report(observe::SessionNotice{observe::SessionNotice::Severity::Warning,
-                                          saved.error().phrase()});
+            report(events::SessionNotice{events::SessionNotice::Severity::Warning,
+                                         saved.error().phrase()});
         }
         if (m_controller->isLeaveUnacked()) {
             m_pendingLeave = PendingLeave{{m_controller->address().ip, m_controller->bound().port}};
@@ -512,8 +511,8 @@ void LiveEngine::continueWhenDrained(base::Instant deadline) {
     schedule(kExitPoll, [deadline](LiveEngine& self) { self.continueWhenDrained(deadline); });
 }
 
-observe::MemberListing LiveEngine::memberListing() const {
-    observe::MemberListing listing;
+events::MemberListing LiveEngine::memberListing() const {
+    events::MemberListing listing;
     std::unordered_set<std::string_view> listed;
     if (isAdmitted()) {
         listing.members = std::as_const(*m_controller).host().appNode().node().members();
@@ -532,14 +531,14 @@ observe::MemberListing LiveEngine::memberListing() const {
 
 /// While we are a member, what the others' tables hold comes as verdicts, so that nobody takes them
 /// for our node's own.
-void LiveEngine::onMonitorEvent(observe::SessionEvent event) {
-    const auto* examined = std::get_if<observe::EndpointDiagnosed>(&event);
+void LiveEngine::onMonitorEvent(events::SessionEvent event) {
+    const auto* examined = std::get_if<events::EndpointDiagnosed>(&event);
     if (m_controller && examined != nullptr && examined->id >= ClusterMonitor::kInternalIds) {
         return m_controller->handleDiagnosis(*examined->finding);
     }
-    const auto* pollerEvent = std::get_if<watch::PollerEvent>(&event);
+    const auto* pollerEvent = std::get_if<poller::PollerEvent>(&event);
     const auto* answered =
-        pollerEvent == nullptr ? nullptr : std::get_if<watch::FetchSucceeded>(pollerEvent);
+        pollerEvent == nullptr ? nullptr : std::get_if<poller::FetchSucceeded>(pollerEvent);
     if (m_controller && answered != nullptr && !answered->view->partial) {
         m_controller->handleView(*answered->view);
     }
@@ -547,14 +546,14 @@ void LiveEngine::onMonitorEvent(observe::SessionEvent event) {
         answered->view->address.ip != m_pendingLeave->address.ip) {
         m_pendingLeave->peersReachable = true;
     }
-    const auto* received = std::get_if<watch::GossipReceived>(pollerEvent);
-    if (const auto lookup = received != nullptr && received->kind == watch::GossipKind::User
-                                ? dialect::decodeAddressResponse(received->bytes)
+    const auto* received = std::get_if<poller::GossipReceived>(pollerEvent);
+    if (const auto lookup = received != nullptr && received->kind == poller::GossipKind::User
+                                ? apps::decodeAddressResponse(received->bytes)
                                 : std::nullopt) {
         return m_controller ? m_controller->handleLookup(*lookup) : void();
     }
     const auto* reverseProbe =
-        pollerEvent == nullptr ? nullptr : std::get_if<watch::ReverseProbeReceived>(pollerEvent);
+        pollerEvent == nullptr ? nullptr : std::get_if<poller::ReverseProbeReceived>(pollerEvent);
     // That our own node reaches us tells nothing of the others.
     if (m_controller && reverseProbe != nullptr && reverseProbe->node != m_settings.settings.name) {
         // The node is in the middle of nothing, the watcher is.
@@ -565,18 +564,18 @@ void LiveEngine::onMonitorEvent(observe::SessionEvent event) {
         });
     }
     if (isAdmitted() && pollerEvent != nullptr &&
-        (answered != nullptr || std::holds_alternative<watch::FetchFailed>(*pollerEvent))) {
+        (answered != nullptr || std::holds_alternative<poller::FetchFailed>(*pollerEvent))) {
         return;
     }
     report(std::move(event));
 }
 
-void LiveEngine::onNodeEvent(base::Instant now, dialect::AppNode::AnyEvent event) {
+void LiveEngine::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent event) {
     if (!isRoutine(std::get_if<swim::Event>(&event))) {
         m_lastActivity = now;
     }
-    if (auto* appEvent = std::get_if<dialect::AppEvent>(&event)) {
-        const auto* query = std::get_if<dialect::QueryReceived>(appEvent);
+    if (auto* appEvent = std::get_if<apps::AppEvent>(&event)) {
+        const auto* query = std::get_if<apps::QueryReceived>(appEvent);
         if (query != nullptr && query->conflictsWith) {
             // The node cannot be destroyed in its own callback, and several votes may be queued.
             schedule({}, [name = m_settings.settings.name,
@@ -586,7 +585,7 @@ void LiveEngine::onNodeEvent(base::Instant now, dialect::AppNode::AnyEvent event
                 }
             });
         }
-        const auto* sent = std::get_if<dialect::UserEvent>(appEvent);
+        const auto* sent = std::get_if<apps::UserEvent>(appEvent);
         return !sent || m_once.userEvents.add(*sent) ? report(std::move(*appEvent)) : void();
     }
     swim::Event& swimEvent = std::get<swim::Event>(event);
@@ -631,7 +630,7 @@ void LiveEngine::onLeft(const swim::CommandResult& result) {
         const base::LocalizedText done = m_controller->isOutside()
                                              ? base::phrase("Ended; no cluster had taken us in.")
                                              : base::phrase("Left the cluster.");
-        report(observe::SessionEnded{result.ok ? done : result.text});
+        report(events::SessionEnded{result.ok ? done : result.text});
     }
     // The node is in the middle of telling us.
     schedule({},
@@ -646,12 +645,12 @@ void LiveEngine::batchJoins(std::vector<swim::Member> members) {
     std::move(members.begin(), members.end(), std::back_inserter(m_pendingJoins));
 }
 
-observe::EventRecord LiveEngine::makeRecord(observe::SessionEvent event) const {
+events::EventRecord LiveEngine::makeRecord(events::SessionEvent event) const {
     return {0, m_loop.now(), std::chrono::system_clock::now(), std::move(event)};
 }
 
 void LiveEngine::flushDeferred() {
-    for (observe::EventRecord& report : m_deferred) {
+    for (events::EventRecord& report : m_deferred) {
         m_sink(std::move(report));
     }
     m_deferred.clear();
@@ -668,13 +667,13 @@ void LiveEngine::flushJoins() {
     }
 }
 
-void LiveEngine::report(observe::SessionEvent event) {
+void LiveEngine::report(events::SessionEvent event) {
     if (isRoutine(std::get_if<swim::Event>(&event)) && isIdle() &&
         m_deferred.size() < kMaxDeferredEvents) {
         return m_deferred.push_back(makeRecord(std::move(event)));
     }
     flushJoins();
-    if (const auto* state = std::get_if<observe::ConnectionState>(&event)) {
+    if (const auto* state = std::get_if<events::ConnectionState>(&event)) {
         m_connection = *state;
     }
     m_sink(makeRecord(std::move(event)));
@@ -684,7 +683,7 @@ void LiveEngine::reply(swim::CommandId id, bool ok, base::LocalizedText text) {
     report(swim::Event(swim::CommandResult{id, /*final=*/true, ok, std::move(text), {}}));
 }
 
-observe::NodeMetrics LiveEngine::collectMetrics() const {
+events::NodeMetrics LiveEngine::collectMetrics() const {
     const LocalNodeHost& host = std::as_const(*m_controller).host();
     const swim::Node& node = host.appNode().node();
     return {node.counters(),
@@ -729,7 +728,7 @@ void LiveEngine::refresh() {
         m_controller->checkWarnings(
             std::as_const(*m_controller).host().appNode().node().counters());
         if (m_settings.settings.emitMetrics) {
-            const observe::NodeMetrics now = collectMetrics();
+            const events::NodeMetrics now = collectMetrics();
             if (!(now.counters == m_lastMetrics.counters) || now.lost != m_lastMetrics.lost ||
                 !(now.payloadLimits == m_lastMetrics.payloadLimits)) {
                 m_lastMetrics = now;

@@ -6,17 +6,17 @@
 #include <string>
 #include <vector>
 
+#include "engine/events/event_record.h"
 #include "engine/net/loop.h"
-#include "engine/observe/report.h"
 #include "engine/session/command.h"
-#include "engine/session/live/clock_steps.h"
-#include "engine/session/live/cluster_watch.h"
+#include "engine/session/event_deduplicator.h"
+#include "engine/session/live/clock_jump_detector.h"
+#include "engine/session/live/cluster_monitor.h"
 #include "engine/session/live/demo_cluster.h"
-#include "engine/session/live/membership.h"
-#include "engine/session/live/node_table.h"
-#include "engine/session/live/unheard_nodes.h"
+#include "engine/session/live/join_controller.h"
+#include "engine/session/live/local_member_view.h"
+#include "engine/session/live/unacked_leave_store.h"
 #include "engine/session/settings.h"
-#include "engine/session/told_once.h"
 
 namespace swimscope::session {
 
@@ -26,7 +26,7 @@ namespace swimscope::session {
 /// watcher and the node beside it come and go while commands arrive.
 class LiveEngine {
 public:
-    using Sink = std::function<void(observe::EventRecord)>;
+    using Sink = std::function<void(events::EventRecord)>;
 
     LiveEngine(net::Loop& loop, SessionConfig settings, Sink sink);
     ~LiveEngine();
@@ -40,7 +40,7 @@ public:
     void finish(std::function<void()> done);
     /// Our node's table, and the gone whom it has forgotten; without a node everybody who is known,
     /// by verdict.
-    observe::MemberListing memberListing() const;
+    events::MemberListing memberListing() const;
     /// Reports that the mailbox has dropped, for the traffic report.
     void countDropped(std::function<std::uint64_t()> dropped) { m_dropped = std::move(dropped); }
 
@@ -55,11 +55,11 @@ private:
     /// The watcher takes our node for one more observer.
     void attachToMonitor();
     /// As ClusterMonitor::LocalViewProvider.
-    watch::MemberViewRef readLocalView(base::Instant now, const base::Endpoint& target);
-    void onControllerEvent(observe::SessionEvent event);
+    poller::MemberViewRef readLocalView(base::Instant now, const base::Endpoint& target);
+    void onControllerEvent(events::SessionEvent event);
     /// Our node runs, and nobody has refused it.
     bool isAdmitted() const;
-    void setMode(swim::CommandId id, observe::AccessMode mode);
+    void setMode(swim::CommandId id, events::AccessMode mode);
     void addSeeds(const std::vector<std::string>& seeds);
     void finishModeChange();
     void onLocalNodeLost(const base::LocalizedText& reason);
@@ -83,20 +83,20 @@ private:
     /// Beside a watcher that knows the cluster; `holder` is who has our name there. An error says
     /// why not.
     base::Status enterJoinMode(const std::optional<base::Endpoint>& owner);
-    void onMonitorEvent(observe::SessionEvent event);
-    void onNodeEvent(base::Instant now, dialect::AppNode::AnyEvent event);
+    void onMonitorEvent(events::SessionEvent event);
+    void onNodeEvent(base::Instant now, apps::AppNode::AnyEvent event);
     void onLeft(const swim::CommandResult& result);
     void beginLeave(swim::CommandId id);
     void leaveAndSwitchMode(AccessMode mode, swim::CommandId id);
     void reportObserving();
-    void report(observe::SessionEvent event);
+    void report(events::SessionEvent event);
     void batchJoins(std::vector<swim::Member> members);
     /// Before anything else is told.
     void flushJoins();
     void flushDeferred();
-    observe::EventRecord makeRecord(observe::SessionEvent event) const;
+    events::EventRecord makeRecord(events::SessionEvent event) const;
     void reply(swim::CommandId id, bool ok, base::LocalizedText text);
-    observe::NodeMetrics collectMetrics() const;
+    events::NodeMetrics collectMetrics() const;
     /// Nothing but routine has happened for a while: see LiveSettings::idleBackoff.
     bool isIdle() const;
     void tick();
@@ -118,7 +118,7 @@ private:
     std::optional<PendingLeave> m_pendingLeave;
     UnackedLeaveStore m_unackedLeaves;
     /// We are a member only to say goodbye, and go back to this level then.
-    std::optional<observe::AccessMode> m_modeAfterRetry;
+    std::optional<events::AccessMode> m_modeAfterRetry;
     Sink m_sink;
     std::function<std::uint64_t()> m_dropped = [] { return std::uint64_t{0}; };
     std::unique_ptr<ClusterMonitor> m_monitor;
@@ -129,19 +129,19 @@ private:
     /// Members that our node has just heard of: an exchange of tables brings thousands.
     std::vector<swim::Member> m_pendingJoins;
     /// What was held back during a rest.
-    std::vector<observe::EventRecord> m_deferred;
+    std::vector<events::EventRecord> m_deferred;
     /// The last command, or the last thing that our node told beside routine; the last look.
     base::Instant m_lastActivity{};
     base::Instant m_lastRefresh{};
     /// To which level we go when our node has left, Join again included: the last one that was
     /// chosen. Nothing when the session ends then.
-    std::optional<observe::AccessMode> m_pendingMode;
+    std::optional<events::AccessMode> m_pendingMode;
     /// What waits for that, whoever asked us to leave.
     std::function<void()> m_afterLeave;
     bool m_ended = false;
-    observe::NodeMetrics m_lastMetrics;
+    events::NodeMetrics m_lastMetrics;
     /// As it was told last.
-    observe::ConnectionState m_connection;
+    events::ConnectionState m_connection;
     ClockJumpDetector m_clocks;
     /// Expires with the engine, for what is still planned then.
     std::shared_ptr<LiveEngine*> m_self = std::make_shared<LiveEngine*>(this);

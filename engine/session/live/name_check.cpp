@@ -1,7 +1,7 @@
 #include "engine/session/live/name_check.h"
 
-#include "engine/dialect/member_role.h"
-#include "engine/dialect/peek_state.h"
+#include "engine/apps/member_role.h"
+#include "engine/apps/user_state.h"
 #include "engine/session/limits.h"
 
 namespace swimscope::session {
@@ -10,21 +10,21 @@ namespace {
 
 constexpr base::Duration kNameLookupInterval = std::chrono::seconds(1);
 
-bool isSwimscopeRow(const watch::ViewRow* row) {
-    return row != nullptr && dialect::isSwimscope(row->identity->meta());
+bool isSwimscopeRow(const poller::ViewRow* row) {
+    return row != nullptr && apps::isSwimscope(row->identity->meta());
 }
 
 }  // namespace
 
 std::optional<std::uint64_t> NameCheck::checkView(base::Instant now,
-                                                  const watch::MemberView& view) {
-    const watch::ViewRow* row = view.find(m_name);
+                                                  const poller::MemberView& view) {
+    const poller::ViewRow* row = view.find(m_name);
     if (m_state == State::Allowed || m_state == State::Taken || view.observer == m_name ||
         isSwimscopeRow(row)) {
         return std::nullopt;
     }
-    const dialect::UserState state = dialect::decodeUserState(view.userState);
-    const auto* serf = std::get_if<dialect::SerfPushPull>(&state);
+    const apps::UserState state = apps::decodeUserState(view.userState);
+    const auto* serf = std::get_if<apps::SerfPushPull>(&state);
     if (serf == nullptr) {
         return std::nullopt;
     }
@@ -46,7 +46,7 @@ std::optional<std::uint64_t> NameCheck::checkView(base::Instant now,
     return serf->queryLTime;
 }
 
-void NameCheck::handleLookup(const dialect::SerfMemberAddress& member) {
+void NameCheck::handleLookup(const apps::SerfMemberAddress& member) {
     if (m_state == State::Unverified && member.name == m_name) {
         m_state = member.isSwimscope ? State::Allowed : State::Taken;
         m_owner = member.address;

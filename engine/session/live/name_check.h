@@ -5,9 +5,9 @@
 #include <string>
 #include <utility>
 
-#include "engine/base/sentence.h"
-#include "engine/dialect/serf_places.h"
-#include "engine/watch/view.h"
+#include "engine/apps/serf/serf_address_lookup.h"
+#include "engine/base/phrase.h"
+#include "engine/poller/member_view.h"
 
 namespace swimscope::session {
 
@@ -16,7 +16,7 @@ namespace swimscope::session {
 ///
 /// Serf lists failed and left members for a day or more, but its push/pull state has only their
 /// names. To recognize an earlier Swimscope node, the caller looks up the member's tags with
-/// dialect::encodeAddressQuery(). Performs no I/O.
+/// apps::encodeAddressQuery(). Performs no I/O.
 class NameCheck {
 public:
     /// With `isConfirmed` the check never blocks a join.
@@ -25,9 +25,9 @@ public:
 
     /// Checks one member list. Returns the Lamport time for a tag lookup if the caller must send
     /// one to that agent, at most once per second.
-    std::optional<std::uint64_t> checkView(base::Instant now, const watch::MemberView& view);
+    std::optional<std::uint64_t> checkView(base::Instant now, const poller::MemberView& view);
     /// Handles the response to a tag lookup. Ignores responses for other names.
-    void handleLookup(const dialect::SerfMemberAddress& member);
+    void handleLookup(const apps::SerfMemberAddress& member);
     /// Allows the name from now on.
     void confirm() { m_state = State::Allowed; }
     /// Discards a refusal, before a join to a possibly different cluster.

@@ -3,9 +3,9 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/sentence.h"
+#include "engine/base/localized_text.h"
+#include "engine/base/phrase.h"
 #include "engine/base/time.h"
-#include "engine/base/words.h"
 
 namespace swimscope::session {
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "engine/session/limits.h"
-#include "engine/swim/transition.h"
+#include "engine/swim/membership/transition.h"
 #include "engine/wire/limits.h"
 
 namespace swimscope::session {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "engine/base/address.h"
-#include "engine/base/sentence.h"
+#include "engine/base/phrase.h"
 #include "engine/swim/counters.h"
 #include "engine/swim/event.h"
 

@@ -8,7 +8,7 @@
 
 #include "engine/base/time.h"
 #include "engine/sim/cluster/cluster.h"
-#include "engine/sim/cluster/truth.h"
+#include "engine/sim/cluster/ground_truth.h"
 #include "engine/sim/ids.h"
 
 namespace swimscope::sim {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "engine/sim/checks/invariant.h"
-#include "engine/sim/checks/row_ledger.h"
+#include "engine/sim/checks/row_tracker.h"
 #include "engine/sim/cluster/cluster.h"
 
 namespace swimscope::sim {

@@ -1,6 +1,6 @@
 #include "engine/sim/cluster/agent_state.h"
 
-#include "engine/dialect/serf_state_codec.h"
+#include "engine/apps/serf/serf_state_codec.h"
 
 namespace swimscope::sim {
 
@@ -31,7 +31,7 @@ void AgentState::markLeft(const std::string& name) {
 }
 
 base::Bytes AgentState::encoded() const {
-    dialect::SerfPushPull state;
+    apps::SerfPushPull state;
     state.ltime = state.queryLTime = kCurrentLTime;
     state.eventLTime = kCurrentLTime + m_events;
     for (const std::string& name : m_known) {
@@ -39,7 +39,7 @@ base::Bytes AgentState::encoded() const {
             m_left.contains(name) || m_leaveIntents.contains(name) ? kLeaveLTime : kJoinLTime;
     }
     state.leftMembers.assign(m_left.begin(), m_left.end());
-    return dialect::encode(state);
+    return apps::encode(state);
 }
 
 }  // namespace swimscope::sim

@@ -131,7 +131,7 @@ std::uint32_t Cluster::generationOf(HostId id) const {
     return isAttached(id) ? 1 : m_hosts.generationOf(id);
 }
 
-machine::ExchangeId Cluster::nextAccepted(HostId id) {
+io::ExchangeId Cluster::nextAccepted(HostId id) {
     return isAttached(id) ? m_attached.nextAccepted(id) : m_hosts.at(id).nextAccepted();
 }
 
@@ -139,13 +139,12 @@ const base::Endpoint& Cluster::addressOf(HostId id) const {
     return isAttached(id) ? m_attached.addressOf(id) : host(id).address();
 }
 
-bool Cluster::canPerform(HostId from, const machine::Action& action) const {
+bool Cluster::canPerform(HostId from, const io::Action& action) const {
     return isAttached(from) || host(from).disabled == Disable::Part::None ||
            sim::canPerform(host(from), action);
 }
 
-void Cluster::datagramFailed(HostId from, const base::Endpoint& to,
-                             const machine::NetworkError& error) {
+void Cluster::datagramFailed(HostId from, const base::Endpoint& to, const io::NetworkError& error) {
     m_attached.datagramFailed(from, to, error);
 }
 

@@ -7,15 +7,15 @@
 
 #include "engine/base/random.h"
 #include "engine/base/result.h"
-#include "engine/machine/machine.h"
+#include "engine/io/state_machine.h"
+#include "engine/sim/cluster/attached_machines.h"
 #include "engine/sim/cluster/cluster_options.h"
 #include "engine/sim/cluster/fault_applier.h"
-#include "engine/sim/cluster/hosts.h"
+#include "engine/sim/cluster/host_manager.h"
 #include "engine/sim/cluster/lab_world.h"
-#include "engine/sim/cluster/outside_machines.h"
+#include "engine/sim/cluster/run_monitor.h"
 #include "engine/sim/cluster/virtual_clock.h"
-#include "engine/sim/cluster/wires.h"
-#include "engine/sim/cluster/witnesses.h"
+#include "engine/sim/network/virtual_transport.h"
 
 namespace swimscope::sim {
 
@@ -82,7 +82,7 @@ public:
     /// unless a link is made otherwise, and beyond every partition. It changes nothing that chance
     /// decides among the hosts. `heard` is called whenever it may have something new to tell; it
     /// outlives the cluster. An address that a host could have may be given.
-    HostId attach(machine::StateMachine& machine, const base::Endpoint& address,
+    HostId attach(io::StateMachine& machine, const base::Endpoint& address,
                   std::function<void()> onOutput = {}) {
         return m_attached.add(machine, address, std::move(onOutput));
     }
@@ -107,10 +107,10 @@ private:
     // TransportHandler: hosts, and machines that are none.
     void deliver(HostId to, Input input) override;
     std::uint32_t generationOf(HostId host) const override;
-    machine::ExchangeId nextAccepted(HostId host) override;
-    bool canPerform(HostId from, const machine::Action& action) const override;
+    io::ExchangeId nextAccepted(HostId host) override;
+    bool canPerform(HostId from, const io::Action& action) const override;
     void datagramFailed(HostId from, const base::Endpoint& to,
-                        const machine::NetworkError& error) override;
+                        const io::NetworkError& error) override;
 
     ClusterOptions m_options;
     base::Random m_random;

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "engine/sim/cluster/host.h"
-#include "engine/sim/cluster/link.h"
+#include "engine/sim/network/link.h"
 
 namespace swimscope::sim {
 

@@ -8,9 +8,9 @@
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
 #include "engine/base/time.h"
-#include "engine/sim/cluster/latency.h"
-#include "engine/sim/cluster/network.h"
 #include "engine/sim/ids.h"
+#include "engine/sim/network/latency.h"
+#include "engine/sim/network/network.h"
 
 /// What can be done to a simulated cluster: harm, its undoing, and what an operator does. Plain
 /// values, so that a script, an adversary and a person at a mouse do the same things.

@@ -6,7 +6,7 @@
 
 #include "engine/sim/cluster/host_control.h"
 #include "engine/sim/cluster/lab_world.h"
-#include "engine/sim/timeline/intervention.h"
+#include "engine/sim/timeline/lab_action.h"
 
 namespace swimscope::sim {
 

@@ -14,11 +14,11 @@ std::size_t datagramBytes(const Input& input) {
     return datagram == nullptr ? 0 : datagram->bytes.size();
 }
 
-void dispatchInput(machine::StateMachine& machine, base::Instant now, DatagramInput& input) {
+void dispatchInput(io::StateMachine& machine, base::Instant now, DatagramInput& input) {
     machine.datagram(now, input.from, input.bytes);
 }
 
-void dispatchInput(machine::StateMachine& machine, base::Instant now, StreamInput& input) {
+void dispatchInput(io::StateMachine& machine, base::Instant now, StreamInput& input) {
     switch (input.kind) {
         case StreamInput::Kind::Accepted:
             return machine.streamAccepted(now, input.id, input.from);
@@ -36,14 +36,14 @@ void dispatchInput(machine::StateMachine& machine, base::Instant now, StreamInpu
     }
 }
 
-void dispatchInput(machine::StateMachine& machine, base::Instant now, ResolvedInput& input) {
+void dispatchInput(io::StateMachine& machine, base::Instant now, ResolvedInput& input) {
     machine.resolved(now, input.id, input.addresses,
                      input.addresses.empty() ? base::phrase("host not found") : base::Phrase());
 }
 
 }  // namespace
 
-void dispatchInput(machine::StateMachine& machine, base::Instant now, Input& input) {
+void dispatchInput(io::StateMachine& machine, base::Instant now, Input& input) {
     std::visit([&](auto& item) { dispatchInput(machine, now, item); }, input);
 }
 
@@ -151,16 +151,16 @@ void Host::handle(base::Instant now, Input input) {
     dispatchInput(*m_node, now, input);
 }
 
-bool canPerform(const Host& host, const machine::Action& action) {
+bool canPerform(const Host& host, const io::Action& action) {
     if (host.disabled == Disable::Part::Streams) {
-        return !std::holds_alternative<machine::OpenStream>(action);
+        return !std::holds_alternative<io::OpenStream>(action);
     }
-    if (std::holds_alternative<machine::CloseStream>(action)) {
+    if (std::holds_alternative<io::CloseStream>(action)) {
         return true;
     }
     // An answered ping is that short, and no table is.
     constexpr std::size_t kMaxAckSize = 96;
-    const auto* written = std::get_if<machine::SendOnStream>(&action);
+    const auto* written = std::get_if<io::SendOnStream>(&action);
     return written != nullptr && sizeOf(*written) <= kMaxAckSize;
 }
 

@@ -12,9 +12,9 @@
 #include "engine/base/random.h"
 #include "engine/sim/cluster/agent_state.h"
 #include "engine/sim/cluster/fault.h"
-#include "engine/sim/cluster/latency.h"
-#include "engine/sim/cluster/streams.h"
 #include "engine/sim/ids.h"
+#include "engine/sim/network/latency.h"
+#include "engine/sim/network/tcp_simulator.h"
 #include "engine/swim/node.h"
 
 namespace swimscope::sim {
@@ -42,12 +42,12 @@ struct DatagramInput {
     base::Bytes bytes;
 };
 struct ResolvedInput {
-    machine::ResolveId id;
+    io::ResolveId id;
     std::vector<base::Endpoint> addresses;
 };
 /// Anything that reaches a node from outside.
 using Input = std::variant<DatagramInput, StreamInput, ResolvedInput>;
-void dispatchInput(machine::StateMachine& machine, base::Instant now, Input& input);
+void dispatchInput(io::StateMachine& machine, base::Instant now, Input& input);
 
 /// What a cluster shares: keys (the first encrypts; none: no encryption) and a label.
 struct Secrets {
@@ -116,7 +116,7 @@ public:
     /// swim::Node::prefetch says.
     void prefetch(std::size_t step, bool toExpire) const;
 
-    machine::ExchangeId nextAccepted() { return {m_nextAccepted += 2}; }
+    io::ExchangeId nextAccepted() { return {m_nextAccepted += 2}; }
 
     /// True when an input has to wait behind others or for the process.
     bool mustQueueInput() const { return m_paused || m_blocked || slow() || !m_inbox.empty(); }
@@ -129,7 +129,7 @@ public:
     void handle(base::Instant now, Input input);
 
     /// Actions that a blocked host could not perform.
-    std::vector<machine::Action>& outbox() { return m_outbox; }
+    std::vector<io::Action>& outbox() { return m_outbox; }
 
     /// The planned deadline moment that counts, by its sequence number; 0 for none.
     std::uint64_t armedSequence = 0;
@@ -153,7 +153,7 @@ private:
     std::deque<QueuedInput> m_inbox;
     std::size_t m_inboxBytes = 0;
     base::Instant m_lastReady{};
-    std::vector<machine::Action> m_outbox;
+    std::vector<io::Action> m_outbox;
     Latency m_inputDelay;
     std::uint64_t m_nextAccepted = 0;
     std::uint32_t m_generation = 0;
@@ -167,6 +167,6 @@ inline bool areTimersStalled(const Host& host) {
     return host.paused() || host.disabled == Disable::Part::Gossip;
 }
 /// Whether the part of its process that works can do this.
-bool canPerform(const Host& host, const machine::Action& action);
+bool canPerform(const Host& host, const io::Action& action);
 
 }  // namespace swimscope::sim

@@ -6,10 +6,10 @@
 #include "engine/base/address.h"
 #include "engine/base/time.h"
 #include "engine/sim/cluster/cluster_options.h"
-#include "engine/sim/cluster/network.h"
+#include "engine/sim/cluster/ground_truth.h"
 #include "engine/sim/cluster/run_listener.h"
 #include "engine/sim/cluster/statistics.h"
-#include "engine/sim/cluster/truth.h"
+#include "engine/sim/network/network.h"
 #include "engine/swim/node.h"
 
 namespace swimscope::sim {

@@ -75,7 +75,7 @@ void NodeRunner::drain(Host& host) {
     if (host.blocked()) {
         std::move(m_actions.begin(), m_actions.end(), std::back_inserter(host.outbox()));
     } else {
-        for (machine::Action& action : m_actions) {
+        for (io::Action& action : m_actions) {
             m_transport.perform(host.id(), action);
         }
     }

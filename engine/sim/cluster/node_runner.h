@@ -5,9 +5,9 @@
 
 #include "engine/base/random.h"
 #include "engine/sim/cluster/host.h"
+#include "engine/sim/cluster/run_monitor.h"
 #include "engine/sim/cluster/virtual_clock.h"
-#include "engine/sim/cluster/wires.h"
-#include "engine/sim/cluster/witnesses.h"
+#include "engine/sim/network/virtual_transport.h"
 
 namespace swimscope::sim {
 
@@ -53,7 +53,7 @@ private:
     base::Random& m_random;
     swim::SharedPools& m_pools;
     NodeListener& m_listener;
-    std::vector<machine::Action> m_actions;
+    std::vector<io::Action> m_actions;
     std::vector<swim::Event> m_events;
 };
 

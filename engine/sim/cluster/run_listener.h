@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <optional>
 
-#include "engine/observe/report.h"
+#include "engine/events/event_record.h"
 #include "engine/sim/cluster/fault.h"
-#include "engine/sim/cluster/flight.h"
-#include "engine/sim/cluster/truth.h"
+#include "engine/sim/cluster/ground_truth.h"
+#include "engine/sim/network/packet_pool.h"
 #include "engine/swim/event.h"
 
 /// Who looks at a cluster while it runs.
@@ -32,7 +32,7 @@ struct MessageView {
 class RunListener {
 public:
     virtual ~RunListener() = default;
-    virtual void onEvent(const observe::EventRecord&) {}
+    virtual void onEvent(const events::EventRecord&) {}
     virtual void onMessageSent(const MessageView&) {}
     virtual void onMessageLost(const MessageView&) {}
     virtual void onMessageArrived(const MessageView&) {}

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "engine/base/time.h"
-#include "engine/sim/cluster/truth.h"
+#include "engine/sim/cluster/ground_truth.h"
 #include "engine/sim/ids.h"
 #include "engine/swim/event.h"
 

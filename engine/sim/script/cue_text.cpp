@@ -4,7 +4,7 @@
 #include <string_view>
 #include <utility>
 
-#include "engine/sim/script/script_words.h"
+#include "engine/sim/script/script_values.h"
 
 namespace swimscope::sim {
 

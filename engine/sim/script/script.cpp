@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "engine/sim/limits.h"
-#include "engine/sim/script/claim_text.h"
+#include "engine/sim/script/assertion_text.h"
 #include "engine/sim/script/cue_text.h"
 #include "engine/sim/script/fault_text.h"
 #include "engine/sim/script/script_line.h"

@@ -12,7 +12,7 @@
 #include "engine/base/time.h"
 #include "engine/sim/cluster/cluster.h"
 #include "engine/sim/cluster/fault.h"
-#include "engine/sim/script/claim.h"
+#include "engine/sim/script/assertion.h"
 #include "engine/sim/script/cue.h"
 
 /// A simulation as a text that people read, edit and compare; its grammar is in

@@ -3,7 +3,7 @@
 #include <cmath>
 #include <utility>
 
-#include "engine/sim/script/script_words.h"
+#include "engine/sim/script/script_values.h"
 
 namespace swimscope::sim {
 

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "engine/base/result.h"
-#include "engine/sim/cluster/latency.h"
 #include "engine/sim/ids.h"
+#include "engine/sim/network/latency.h"
 
 namespace swimscope::sim {
 

@@ -4,7 +4,7 @@
 #include <map>
 #include <tuple>
 
-#include "engine/diagnosis/likelihood.h"
+#include "engine/diagnosis/rules/likelihood.h"
 #include "engine/sim/studies/scenario.h"
 
 namespace swimscope::sim {

@@ -8,14 +8,14 @@
 #include <set>
 #include <utility>
 
-#include "engine/diagnosis/cluster_record.h"
-#include "engine/dialect/dialect.h"
-#include "engine/dialect/member_role.h"
-#include "engine/dialect/tags.h"
-#include "engine/sim/studies/incident_stage.h"
-#include "engine/sim/studies/incident_truth.h"
+#include "engine/apps/app_protocol.h"
+#include "engine/apps/member_role.h"
+#include "engine/apps/tags.h"
+#include "engine/diagnosis/analyzer.h"
+#include "engine/poller/poller.h"
+#include "engine/sim/studies/incident_environment.h"
+#include "engine/sim/studies/incident_oracle.h"
 #include "engine/sim/studies/scenario.h"
-#include "engine/watch/watcher.h"
 
 namespace swimscope::sim {
 
@@ -65,7 +65,7 @@ std::size_t drawSize(const Scenario& scenario, base::Random& random) {
 void drawApplication(ClusterOptions& options, base::Random& random) {
     options.agents = random.below(2) == 0;
     if (options.agents) {
-        options.meta = [](HostId) { return dialect::encodeTagMap({{"role", "web"}}); };
+        options.meta = [](HostId) { return apps::encodeTagMap({{"role", "web"}}); };
     }
 }
 
@@ -142,15 +142,14 @@ public:
         m_result.incident = incident;
         m_result.members = m_env.cluster().size();
         m_env.logAction = [this](const std::string& text) { logLine("it happens: " + text); };
-        m_env.log().setEventHandler(
-            [this](const observe::EventRecord& record) { onEvent(record); });
+        m_env.log().setEventHandler([this](const events::EventRecord& record) { onEvent(record); });
     }
 
     IncidentResult run();
 
 private:
-    static watch::PollerOptions pollerOptions() {
-        watch::PollerOptions options;
+    static poller::PollerOptions pollerOptions() {
+        poller::PollerOptions options;
         options.self = kLocalAddress;
         return options;
     }
@@ -177,10 +176,10 @@ private:
     void scheduleRoutineActivity();
     void applyRoutineAction(std::uint64_t kind);
     void addSwimscope(const std::string& name);
-    base::Bytes encodeTags(const dialect::Tags& encodeTags) const;
+    base::Bytes encodeTags(const apps::Tags& encodeTags) const;
     void startPolling();
     void drainPollerEvents();
-    void onEvent(const observe::EventRecord& record);
+    void onEvent(const events::EventRecord& record);
     void join();
     void readLocalMemberList();
     void tick();
@@ -197,7 +196,7 @@ private:
     ClusterOptions m_options;
     base::Duration m_detection;
     diagnosis::Analyzer m_analyzer;
-    watch::Poller m_poller;
+    poller::Poller m_poller;
     IncidentEnvironment m_env;
     IncidentOracle m_truth;
     IncidentResult m_result;
@@ -288,7 +287,7 @@ void IncidentRunner::applyRoutineAction(std::uint64_t kind) {
     } else {
         const HostId host = m_env.pickHost();
         const auto known = m_env.cluster().host(host).node().find(m_env.name(host));
-        dialect::Tags more = known ? dialect::readTags(known->identity->meta()) : dialect::Tags();
+        apps::Tags more = known ? apps::readTags(known->identity->meta()) : apps::Tags();
         more["rack"] = "1";
         m_env.applyFault(SetMeta{host, encodeTags(more)});
     }
@@ -302,12 +301,12 @@ void IncidentRunner::startPolling() {
         join();
         seeds.push_back(m_env.cluster().host(m_localHost).address().toString());
     }
-    watch::PollerCommandId id = 0;
-    m_poller.command(now(), ++id, watch::PollCluster{std::move(seeds), kPollInterval});
+    poller::PollerCommandId id = 0;
+    m_poller.command(now(), ++id, poller::PollCluster{std::move(seeds), kPollInterval});
     if (m_result.incident.mode >= AccessMode::Observe) {
-        m_poller.command(now(), ++id, watch::SampleGossip{});
-        m_poller.command(now(), ++id, watch::MeasureConnectivity{20s});
-        m_poller.command(now(), ++id, watch::RunReverseProbes{});
+        m_poller.command(now(), ++id, poller::SampleGossip{});
+        m_poller.command(now(), ++id, poller::MeasureConnectivity{20s});
+        m_poller.command(now(), ++id, poller::RunReverseProbes{});
     }
     m_env.cluster().drainActions(m_pollerId);
 }
@@ -326,20 +325,19 @@ void IncidentRunner::addSwimscope(const std::string& name) {
     m_env.applyFault(AddHost{name, kNoHost});
     const auto added = static_cast<HostId>(m_env.cluster().size());
     m_env.reserve(added);
-    m_env.applyFault(SetMeta{added, encodeTags({{std::string(dialect::kSwimscopeTag), "1.0"}})});
+    m_env.applyFault(SetMeta{added, encodeTags({{std::string(apps::kSwimscopeTag), "1.0"}})});
 }
 
-base::Bytes IncidentRunner::encodeTags(const dialect::Tags& encodeTags) const {
-    return m_options.agents ? dialect::encodeTagMap(encodeTags)
-                            : *dialect::encodeTagText(encodeTags);
+base::Bytes IncidentRunner::encodeTags(const apps::Tags& encodeTags) const {
+    return m_options.agents ? apps::encodeTagMap(encodeTags) : *apps::encodeTagText(encodeTags);
 }
 
 void IncidentRunner::drainPollerEvents() {
-    std::vector<watch::PollerEvent> events;
+    std::vector<poller::PollerEvent> events;
     m_poller.takeEvents(events);
-    for (const watch::PollerEvent& event : events) {
-        if (const auto* answer = std::get_if<watch::FetchSucceeded>(&event)) {
-            for (const watch::ViewRow& row : answer->view->rows) {
+    for (const poller::PollerEvent& event : events) {
+        if (const auto* answer = std::get_if<poller::FetchSucceeded>(&event)) {
+            for (const poller::ViewRow& row : answer->view->rows) {
                 m_truth.markObserved(std::string(row.name()));
             }
         }
@@ -347,7 +345,7 @@ void IncidentRunner::drainPollerEvents() {
     }
 }
 
-void IncidentRunner::onEvent(const observe::EventRecord& record) {
+void IncidentRunner::onEvent(const events::EventRecord& record) {
     m_truth.onEvent(record);
     const auto* event = std::get_if<swim::Event>(&record.event);
     if (event != nullptr && m_localHost != kNoHost && record.observer == m_localHost) {
@@ -473,20 +471,20 @@ void IncidentRunner::readLocalMemberList() {
     if (!host.running()) {
         return;
     }
-    auto view = std::make_shared<watch::MemberView>();
+    auto view = std::make_shared<poller::MemberView>();
     view->observer = host.name();
     view->address = host.address();
     view->requestedAt = view->receivedAt = now();
     view->encrypted = !m_options.secrets.keys.empty();
     for (const swim::Member& member : host.node().members()) {
         m_truth.markObserved(std::string(member.name()));
-        view->rows.edit().push_back(
-            {member.identity, member.incarnation, static_cast<watch::ReportedState>(member.state)});
+        view->rows.edit().push_back({member.identity, member.incarnation,
+                                     static_cast<poller::ReportedState>(member.state)});
     }
-    std::ranges::sort(view->rows.edit(), [](const watch::ViewRow& a, const watch::ViewRow& b) {
+    std::ranges::sort(view->rows.edit(), [](const poller::ViewRow& a, const poller::ViewRow& b) {
         return a.name() < b.name();
     });
-    m_analyzer.handle(now(), watch::FetchSucceeded{std::move(view)});
+    m_analyzer.handle(now(), poller::FetchSucceeded{std::move(view)});
 }
 
 void IncidentRunner::tick() {
@@ -542,7 +540,7 @@ std::string Incident::name() const {
 
 std::string Incident::reproCommand() const {
     return "swimscope-node study diagnosis --explain --contact " +
-           std::string(observe::accessModeName(mode)) + " --cause " + name() + " --seed " +
+           std::string(events::accessModeName(mode)) + " --cause " + name() + " --seed " +
            std::to_string(seed) + " --incidents 1";
 }
 

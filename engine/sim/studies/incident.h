@@ -9,12 +9,12 @@
 
 #include "engine/base/time.h"
 #include "engine/diagnosis/cause_code.h"
-#include "engine/diagnosis/symptom.h"
-#include "engine/observe/contact.h"
+#include "engine/diagnosis/rules/symptom.h"
+#include "engine/events/connection_state.h"
 
 namespace swimscope::sim {
 
-using observe::AccessMode;
+using events::AccessMode;
 
 /// Everything about an incident follows from this.
 struct Incident {

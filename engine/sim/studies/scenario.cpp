@@ -5,7 +5,7 @@
 #include <span>
 #include <utility>
 
-#include "engine/dialect/tags.h"
+#include "engine/apps/tags.h"
 
 namespace swimscope::sim {
 
@@ -211,7 +211,7 @@ void sendPlaintext(IncidentEnvironment& env) {
 
 void runAgents(ClusterOptions& options, base::Random&) {
     options.agents = true;
-    options.meta = [](HostId) { return dialect::encodeTagMap({{"role", "web"}}); };
+    options.meta = [](HostId) { return apps::encodeTagMap({{"role", "web"}}); };
 }
 /// Others hold an order that it should leave, of a time before it last joined.
 void addStaleLeaveIntent(IncidentEnvironment& env) {
@@ -358,7 +358,7 @@ void assignDuplicateId(ClusterOptions& options, base::Random&) {
         const HostId image = host == kPreparedHost + 1 ? kPreparedHost : host;
         char id[40];
         std::snprintf(id, sizeof id, "6ba7b810-9dad-11d1-80b4-%012u", image);
-        return dialect::encodeTagMap(
+        return apps::encodeTagMap(
             {{"role", "node"}, {"dc", "dc1"}, {"vsn", "2"}, {"build", "1.17.0:abc"}, {"id", id}});
     };
 }

@@ -9,7 +9,7 @@
 #include "engine/base/time.h"
 #include "engine/diagnosis/cause_code.h"
 #include "engine/sim/studies/incident.h"
-#include "engine/sim/studies/incident_stage.h"
+#include "engine/sim/studies/incident_environment.h"
 
 namespace swimscope::sim {
 

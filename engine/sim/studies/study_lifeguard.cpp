@@ -39,7 +39,7 @@ public:
     explicit DeathCounter(const Cluster& cluster, std::size_t slowed)
         : m_cluster(cluster), m_slowed(slowed) {}
 
-    void onEvent(const observe::EventRecord& record) override {
+    void onEvent(const events::EventRecord& record) override {
         const auto* event = std::get_if<swim::Event>(&record.event);
         const auto* died = event ? std::get_if<swim::Died>(event) : nullptr;
         if (died == nullptr) {

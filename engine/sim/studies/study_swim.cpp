@@ -20,7 +20,7 @@ public:
     }
     std::optional<base::Instant> at() const { return m_at; }
 
-    void onEvent(const observe::EventRecord& record) override {
+    void onEvent(const events::EventRecord& record) override {
         const auto* event = std::get_if<swim::Event>(&record.event);
         const auto* suspected = event ? std::get_if<swim::Suspected>(event) : nullptr;
         if (suspected != nullptr && !m_at && suspected->member.name() == m_name) {

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "engine/base/result.h"
+#include "engine/sim/frame/lab_comparison.h"
 #include "engine/sim/timeline/execution.h"
-#include "engine/sim/timeline/lab_comparison.h"
 #include "engine/sim/timeline/timeline.h"
 
 namespace swimscope::sim {

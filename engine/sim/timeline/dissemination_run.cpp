@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "engine/sim/limits.h"
-#include "engine/sim/timeline/spread_formula.h"
+#include "engine/sim/tracking/spread_formula.h"
 
 namespace swimscope::sim {
 

@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <memory>
 
+#include "engine/sim/frame/lab_dissemination.h"
 #include "engine/sim/timeline/branch_follower.h"
-#include "engine/sim/timeline/dissemination_tracker.h"
-#include "engine/sim/timeline/lab_dissemination.h"
 #include "engine/sim/timeline/timeline.h"
+#include "engine/sim/tracking/dissemination_tracker.h"
 
 namespace swimscope::sim {
 

@@ -12,9 +12,9 @@
 #include "engine/sim/cluster/cluster.h"
 #include "engine/sim/script/script.h"
 #include "engine/sim/script/script_player.h"
-#include "engine/sim/timeline/intervention.h"
-#include "engine/sim/timeline/run_curve.h"
-#include "engine/sim/timeline/run_notes.h"
+#include "engine/sim/timeline/lab_action.h"
+#include "engine/sim/tracking/run_curve.h"
+#include "engine/sim/tracking/run_log.h"
 
 namespace swimscope::sim {
 
@@ -32,7 +32,7 @@ struct RunGoal {
 /// pieces, for whoever must look at something else now and then.
 class Execution {
 public:
-    using EventHandler = std::function<void(const observe::EventRecord&)>;
+    using EventHandler = std::function<void(const events::EventRecord&)>;
 
     Execution(std::shared_ptr<const Script> script, std::vector<RecordedAction> actions);
     ~Execution();

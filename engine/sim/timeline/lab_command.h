@@ -7,7 +7,7 @@
 #include <variant>
 
 #include "engine/base/time.h"
-#include "engine/sim/timeline/intervention.h"
+#include "engine/sim/timeline/lab_action.h"
 #include "engine/sim/timeline/timeline.h"
 
 /// What a person does to a lab, as plain values. Each is answered by one outcome with its id.

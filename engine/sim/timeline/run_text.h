@@ -9,7 +9,7 @@
 #include "engine/base/result.h"
 #include "engine/sim/script/script.h"
 #include "engine/sim/timeline/execution.h"
-#include "engine/sim/timeline/intervention.h"
+#include "engine/sim/timeline/lab_action.h"
 
 namespace swimscope::sim {
 

@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <memory>
 
+#include "engine/sim/frame/message_trace.h"
 #include "engine/sim/timeline/branch_follower.h"
-#include "engine/sim/timeline/message_trace.h"
 #include "engine/sim/timeline/timeline.h"
-#include "engine/sim/timeline/trace_watch.h"
+#include "engine/sim/tracking/trace_collector.h"
 
 namespace swimscope::sim {
 

@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "gui/models/lab_model.h"
+#include "gui/models/lab/lab_model.h"
 
 namespace swimscope::gui {
 

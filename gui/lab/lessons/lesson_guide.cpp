@@ -4,7 +4,7 @@
 #include <tuple>
 
 #include "gui/lab/lessons/lesson_text.h"
-#include "gui/models/lab_model.h"
+#include "gui/models/lab/lab_model.h"
 
 namespace swimscope::gui {
 

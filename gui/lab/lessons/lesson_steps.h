@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "engine/sim/timeline/lab_frame.h"
+#include "engine/sim/frame/lab_frame.h"
 
 namespace swimscope::gui {
 

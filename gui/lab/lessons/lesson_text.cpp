@@ -6,8 +6,8 @@
 #include <cstdlib>
 
 #include "gui/lab/timeline/time_text.h"
-#include "gui/models/lab_model.h"
-#include "gui/models/text_format.h"
+#include "gui/models/common/text_format.h"
+#include "gui/models/lab/lab_model.h"
 
 namespace swimscope::gui {
 

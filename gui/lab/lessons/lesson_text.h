@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <QString>
 
-#include "engine/sim/timeline/lab_frame.h"
+#include "engine/sim/frame/lab_frame.h"
 
 namespace swimscope::gui {
 

@@ -12,10 +12,10 @@
 #include "gui/lab/lessons/lesson_guide.h"
 #include "gui/lab/lessons/lesson_text.h"
 #include "gui/lab/timeline/time_text.h"
-#include "gui/views/state_glyph.h"
-#include "gui/views/style_sheet.h"
-#include "gui/views/widget_kit.h"
-#include "gui/views/zoom.h"
+#include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/style/style_sheet.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

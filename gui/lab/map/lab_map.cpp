@@ -7,18 +7,18 @@
 #include <QResizeEvent>
 #include <algorithm>
 
-#include "gui/lab/map/key_marks.h"
 #include "gui/lab/map/map_accessible.h"
-#include "gui/lab/map/map_links.h"
-#include "gui/lab/map/map_messages.h"
-#include "gui/lab/map/map_overlay.h"
 #include "gui/lab/map/map_text.h"
-#include "gui/views/icons.h"
-#include "gui/views/motion.h"
-#include "gui/views/theme.h"
-#include "gui/views/type_scale.h"
-#include "gui/views/widget_kit.h"
-#include "gui/views/zoom.h"
+#include "gui/lab/map/painting/key_badges.h"
+#include "gui/lab/map/painting/map_links.h"
+#include "gui/lab/map/painting/map_messages.h"
+#include "gui/lab/map/painting/map_overlay.h"
+#include "gui/widgets/style/icons.h"
+#include "gui/widgets/style/motion_settings.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

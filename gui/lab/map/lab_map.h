@@ -7,11 +7,11 @@
 
 #include "gui/lab/map/map_flights.h"
 #include "gui/lab/map/map_keys.h"
-#include "gui/lab/map/map_nodes_layer.h"
 #include "gui/lab/map/map_pointer.h"
-#include "gui/lab/map/map_pulses.h"
 #include "gui/lab/map/map_scene.h"
-#include "gui/lab/map/map_stamps.h"
+#include "gui/lab/map/painting/map_nodes_layer.h"
+#include "gui/lab/map/painting/map_ripples.h"
+#include "gui/lab/map/painting/map_sprites.h"
 
 namespace swimscope::gui {
 

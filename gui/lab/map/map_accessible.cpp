@@ -1,7 +1,7 @@
 #include "gui/lab/map/map_accessible.h"
 
 #include "gui/lab/map/lab_map.h"
-#include "gui/views/painted_items.h"
+#include "gui/widgets/accessible_items.h"
 
 namespace swimscope::gui {
 namespace {

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/sim/timeline/lab_frame.h"
+#include "engine/sim/frame/lab_frame.h"
 
 namespace swimscope::gui {
 

@@ -6,7 +6,7 @@
 #include <cmath>
 #include <limits>
 
-#include "gui/views/zoom.h"
+#include "gui/widgets/style/zoom.h"
 
 namespace swimscope::gui {
 

@@ -12,11 +12,11 @@
 #include <cmath>
 
 #include "gui/lab/map/lab_map.h"
-#include "gui/lab/map/map_messages.h"
-#include "gui/lab/map/map_overlay.h"
 #include "gui/lab/map/map_text.h"
+#include "gui/lab/map/painting/map_messages.h"
+#include "gui/lab/map/painting/map_overlay.h"
 #include "gui/lab/panels/fault_menu.h"
-#include "gui/models/text_format.h"
+#include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
 

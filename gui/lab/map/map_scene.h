@@ -8,7 +8,7 @@
 
 #include "gui/lab/map/map_layout.h"
 #include "gui/lab/map/map_transform.h"
-#include "gui/models/lab_model.h"
+#include "gui/models/lab/lab_model.h"
 
 namespace swimscope::gui {
 

@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <array>
 
-#include "gui/lab/map/key_marks.h"
-#include "gui/lab/map/message_glyph.h"
-#include "gui/lab/panels/fault_words.h"
-#include "gui/models/engine_text.h"
-#include "gui/models/text_format.h"
+#include "gui/lab/map/painting/key_badges.h"
+#include "gui/lab/map/painting/message_glyph.h"
+#include "gui/lab/panels/fault_formatter.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
 

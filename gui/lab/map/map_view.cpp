@@ -11,9 +11,9 @@
 
 #include "gui/lab/map/lab_map.h"
 #include "gui/lab/map/message_legend.h"
-#include "gui/models/lab_model.h"
-#include "gui/views/widget_kit.h"
-#include "gui/views/zoom.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

@@ -7,11 +7,11 @@
 #include <QStringList>
 #include <QToolTip>
 
-#include "gui/models/text_format.h"
-#include "gui/views/theme.h"
-#include "gui/views/type_scale.h"
-#include "gui/views/widget_kit.h"
-#include "gui/views/zoom.h"
+#include "gui/models/common/text_format.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

@@ -2,7 +2,7 @@
 
 #include <QWidget>
 
-#include "gui/lab/map/message_glyph.h"
+#include "gui/lab/map/painting/message_glyph.h"
 
 namespace swimscope::gui {
 

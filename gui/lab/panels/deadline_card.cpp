@@ -7,9 +7,9 @@
 #include <algorithm>
 
 #include "gui/lab/timeline/time_text.h"
-#include "gui/views/theme.h"
-#include "gui/views/widget_kit.h"
-#include "gui/views/zoom.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

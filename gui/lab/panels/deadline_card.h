@@ -5,7 +5,7 @@
 #include <QString>
 #include <optional>
 
-#include "engine/sim/timeline/lab_frame.h"
+#include "engine/sim/frame/lab_frame.h"
 
 class QLabel;
 

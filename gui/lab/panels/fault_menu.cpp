@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "engine/sim/cluster/needs_simulation.h"
-#include "gui/models/lab_model.h"
-#include "gui/views/icons.h"
-#include "gui/views/widget_kit.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/style/icons.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

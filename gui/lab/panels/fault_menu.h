@@ -7,8 +7,8 @@
 #include <optional>
 #include <vector>
 
+#include "engine/sim/frame/lab_frame.h"
 #include "engine/sim/timeline/lab_command.h"
-#include "engine/sim/timeline/lab_frame.h"
 #include "gui/lab/panels/process_fault.h"
 
 class QAction;

@@ -1,9 +1,9 @@
 #include "gui/lab/panels/invitation_button.h"
 
 #include "gui/lab/panels/invitation_window.h"
-#include "gui/models/lab_model.h"
-#include "gui/views/widget_kit.h"
-#include "gui/views/zoom.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

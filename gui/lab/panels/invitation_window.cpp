@@ -7,11 +7,11 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
-#include "gui/models/engine_text.h"
-#include "gui/models/lab_model.h"
-#include "gui/models/text_format.h"
-#include "gui/views/widget_kit.h"
-#include "gui/views/zoom.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

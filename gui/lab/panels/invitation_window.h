@@ -4,7 +4,7 @@
 #include <QList>
 #include <memory>
 
-#include "engine/sim/timeline/lab_frame.h"
+#include "engine/sim/frame/lab_frame.h"
 
 class QLabel;
 class QPushButton;

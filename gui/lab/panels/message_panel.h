@@ -3,7 +3,7 @@
 #include <QFrame>
 #include <memory>
 
-#include "engine/sim/timeline/lab_frame.h"
+#include "engine/sim/frame/lab_frame.h"
 
 class QLabel;
 class QPushButton;

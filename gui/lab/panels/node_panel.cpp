@@ -9,16 +9,16 @@
 #include <QVBoxLayout>
 
 #include "gui/lab/map/map_text.h"
-#include "gui/lab/panels/calm_refresh.h"
 #include "gui/lab/panels/deadline_card.h"
+#include "gui/lab/panels/decision_list.h"
+#include "gui/lab/panels/fault_formatter.h"
 #include "gui/lab/panels/fault_menu.h"
-#include "gui/lab/panels/fault_words.h"
-#include "gui/lab/panels/why_list.h"
-#include "gui/models/lab_model.h"
-#include "gui/models/text_format.h"
-#include "gui/views/state_glyph.h"
-#include "gui/views/widget_kit.h"
-#include "gui/views/zoom.h"
+#include "gui/lab/panels/refresh_throttle.h"
+#include "gui/models/common/text_format.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

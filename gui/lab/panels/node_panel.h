@@ -3,7 +3,7 @@
 #include <QWidget>
 #include <functional>
 
-#include "engine/sim/timeline/lab_frame.h"
+#include "engine/sim/frame/lab_frame.h"
 
 class QLabel;
 class QMenu;

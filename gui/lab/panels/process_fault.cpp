@@ -1,6 +1,6 @@
 #include "gui/lab/panels/process_fault.h"
 
-#include "gui/models/lab_model.h"
+#include "gui/models/lab/lab_model.h"
 
 namespace swimscope::gui {
 

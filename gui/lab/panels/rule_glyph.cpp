@@ -2,9 +2,9 @@
 
 #include <QPainter>
 
-#include "gui/views/state_glyph.h"
-#include "gui/views/theme.h"
-#include "gui/views/zoom.h"
+#include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/zoom.h"
 
 namespace swimscope::gui {
 

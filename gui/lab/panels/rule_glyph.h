@@ -3,7 +3,7 @@
 #include <QRectF>
 #include <QWidget>
 
-#include "engine/sim/timeline/lab_frame.h"
+#include "engine/sim/frame/lab_frame.h"
 
 class QPainter;
 

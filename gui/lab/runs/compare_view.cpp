@@ -11,13 +11,13 @@
 #include <algorithm>
 #include <array>
 
-#include "gui/lab/runs/compare_words.h"
-#include "gui/lab/runs/discovery_table.h"
+#include "gui/lab/runs/comparison_formatter.h"
+#include "gui/lab/runs/detection_table.h"
 #include "gui/lab/runs/option_panel.h"
 #include "gui/lab/runs/run_chart.h"
-#include "gui/models/lab_model.h"
-#include "gui/views/widget_kit.h"
-#include "gui/views/zoom.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

@@ -4,7 +4,7 @@
 #include <QWidget>
 #include <memory>
 
-#include "engine/sim/timeline/lab_frame.h"
+#include "engine/sim/frame/lab_frame.h"
 
 class QGridLayout;
 class QLabel;

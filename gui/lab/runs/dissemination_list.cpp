@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <variant>
 
-#include "gui/lab/runs/update_words.h"
-#include "gui/models/lab_model.h"
-#include "gui/models/text_format.h"
-#include "gui/views/widget_kit.h"
-#include "gui/views/zoom.h"
+#include "gui/lab/runs/dissemination_formatter.h"
+#include "gui/models/common/text_format.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

@@ -12,12 +12,12 @@
 #include <array>
 
 #include "gui/lab/panels/process_fault.h"
+#include "gui/lab/runs/dissemination_formatter.h"
 #include "gui/lab/runs/dissemination_list.h"
 #include "gui/lab/runs/run_chart.h"
-#include "gui/lab/runs/update_words.h"
-#include "gui/models/lab_model.h"
-#include "gui/views/widget_kit.h"
-#include "gui/views/zoom.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

@@ -4,7 +4,7 @@
 #include <QList>
 #include <functional>
 
-#include "gui/models/lab_request.h"
+#include "gui/models/lab/lab_request.h"
 
 class QComboBox;
 class QDoubleSpinBox;

@@ -12,9 +12,9 @@
 #include <QVBoxLayout>
 #include <algorithm>
 
-#include "gui/models/lab_model.h"
-#include "gui/views/widget_kit.h"
-#include "gui/views/zoom.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

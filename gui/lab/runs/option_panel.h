@@ -2,7 +2,7 @@
 
 #include <QWidget>
 
-#include "gui/lab/runs/compare_words.h"
+#include "gui/lab/runs/comparison_formatter.h"
 
 class QComboBox;
 class QLabel;

@@ -12,10 +12,10 @@
 #include <cmath>
 
 #include "gui/lab/runs/run_chart_accessible.h"
-#include "gui/models/text_format.h"
-#include "gui/views/theme.h"
-#include "gui/views/type_scale.h"
-#include "gui/views/zoom.h"
+#include "gui/models/common/text_format.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/style/zoom.h"
 
 namespace swimscope::gui {
 

@@ -1,7 +1,7 @@
 #include "gui/lab/runs/run_chart_accessible.h"
 
 #include "gui/lab/runs/run_chart.h"
-#include "gui/views/painted_items.h"
+#include "gui/widgets/accessible_items.h"
 
 namespace swimscope::gui {
 

@@ -1,7 +1,7 @@
 #include "gui/lab/space_time/space_time_accessible.h"
 
 #include "gui/lab/space_time/space_time_chart.h"
-#include "gui/views/painted_items.h"
+#include "gui/widgets/accessible_items.h"
 
 namespace swimscope::gui {
 namespace {

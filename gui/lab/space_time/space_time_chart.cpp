@@ -10,14 +10,14 @@
 #include <algorithm>
 #include <cmath>
 
-#include "gui/lab/map/map_stamps.h"
+#include "gui/lab/map/painting/map_sprites.h"
 #include "gui/lab/space_time/space_time_accessible.h"
 #include "gui/lab/space_time/trace_text.h"
-#include "gui/models/lab_model.h"
-#include "gui/views/theme.h"
-#include "gui/views/type_scale.h"
-#include "gui/views/widget_kit.h"
-#include "gui/views/zoom.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

@@ -4,8 +4,8 @@
 #include <QPainter>
 #include <QToolButton>
 
-#include "gui/views/theme.h"
-#include "gui/views/widget_kit.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

@@ -3,7 +3,7 @@
 #include <QList>
 #include <QWidget>
 
-#include "gui/lab/map/message_glyph.h"
+#include "gui/lab/map/painting/message_glyph.h"
 
 class QToolButton;
 

@@ -9,11 +9,11 @@
 
 #include "gui/lab/space_time/trace_text.h"
 #include "gui/lab/timeline/time_text.h"
-#include "gui/models/lab_model.h"
-#include "gui/views/state_glyph.h"
-#include "gui/views/theme.h"
-#include "gui/views/type_scale.h"
-#include "gui/views/zoom.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/style/zoom.h"
 
 namespace swimscope::gui {
 

@@ -4,9 +4,9 @@
 #include <QRectF>
 #include <set>
 
-#include "gui/lab/map/message_glyph.h"
+#include "gui/lab/map/painting/message_glyph.h"
 #include "gui/lab/space_time/space_time_scale.h"
-#include "gui/models/trace_digest.h"
+#include "gui/models/lab/trace_layout.h"
 
 class QPainter;
 

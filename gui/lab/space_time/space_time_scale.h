@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "engine/base/time.h"
-#include "gui/models/trace_digest.h"
+#include "gui/models/lab/trace_layout.h"
 
 namespace swimscope::gui {
 

@@ -15,11 +15,11 @@
 
 #include "gui/lab/space_time/space_time_chart.h"
 #include "gui/lab/space_time/space_time_filter.h"
-#include "gui/lab/space_time/space_time_side.h"
+#include "gui/lab/space_time/space_time_side_panel.h"
 #include "gui/lab/timeline/time_text.h"
-#include "gui/models/lab_model.h"
-#include "gui/views/widget_kit.h"
-#include "gui/views/zoom.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

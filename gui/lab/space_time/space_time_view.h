@@ -5,7 +5,7 @@
 #include <QWidget>
 #include <memory>
 
-#include "engine/sim/timeline/lab_frame.h"
+#include "engine/sim/frame/lab_frame.h"
 
 class QComboBox;
 class QLabel;

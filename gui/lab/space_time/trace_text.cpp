@@ -5,10 +5,10 @@
 #include <algorithm>
 
 #include "gui/lab/map/map_text.h"
-#include "gui/lab/map/message_glyph.h"
+#include "gui/lab/map/painting/message_glyph.h"
 #include "gui/lab/timeline/time_text.h"
-#include "gui/models/lab_model.h"
-#include "gui/models/text_format.h"
+#include "gui/models/common/text_format.h"
+#include "gui/models/lab/lab_model.h"
 
 namespace swimscope::gui {
 

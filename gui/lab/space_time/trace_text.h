@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <QString>
 
-#include "gui/models/trace_digest.h"
+#include "gui/models/lab/trace_layout.h"
 
 namespace swimscope::gui {
 

@@ -4,7 +4,7 @@
 #include <memory>
 #include <vector>
 
-#include "engine/sim/timeline/lab_frame.h"
+#include "engine/sim/frame/lab_frame.h"
 
 class QLabel;
 class QTreeWidget;

@@ -2,8 +2,8 @@
 
 #include "gui/lab/timeline/time_slider.h"
 #include "gui/lab/timeline/time_text.h"
-#include "gui/models/lab_model.h"
-#include "gui/views/painted_items.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/accessible_items.h"
 
 namespace swimscope::gui {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "gui/models/lab_model.h"
+#include "gui/models/lab/lab_model.h"
 
 namespace swimscope::gui {
 

@@ -12,14 +12,14 @@
 
 #include "gui/lab/timeline/time_accessible.h"
 #include "gui/lab/timeline/time_text.h"
-#include "gui/models/lab_model.h"
-#include "gui/models/text_format.h"
-#include "gui/views/icons.h"
-#include "gui/views/state_glyph.h"
-#include "gui/views/theme.h"
-#include "gui/views/type_scale.h"
-#include "gui/views/widget_kit.h"
-#include "gui/views/zoom.h"
+#include "gui/models/common/text_format.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/style/icons.h"
+#include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

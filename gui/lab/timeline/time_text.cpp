@@ -2,8 +2,8 @@
 
 #include <QLocale>
 
-#include "gui/lab/panels/fault_words.h"
-#include "gui/models/lab_model.h"
+#include "gui/lab/panels/fault_formatter.h"
+#include "gui/models/lab/lab_model.h"
 
 namespace swimscope::gui {
 

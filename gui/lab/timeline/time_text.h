@@ -4,7 +4,7 @@
 #include <QString>
 
 #include "engine/base/time.h"
-#include "engine/sim/timeline/lab_frame.h"
+#include "engine/sim/frame/lab_frame.h"
 
 namespace swimscope::gui {
 

@@ -20,7 +20,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "tests/support/own_host.h"
+#include "tests/support/loopback_address.h"
 
 namespace swimscope {
 namespace {

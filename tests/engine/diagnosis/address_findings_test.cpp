@@ -1,8 +1,8 @@
-#include "engine/diagnosis/address_findings.h"
+#include "engine/diagnosis/rules/checks/address_findings.h"
 
 #include <gtest/gtest.h>
 
-#include "tests/support/record_story.h"
+#include "tests/support/analyzer_fixture.h"
 
 namespace swimscope::diagnosis {
 namespace {
@@ -12,9 +12,9 @@ using test::AnalyzerFixture;
 using test::memberNames;
 using test::ViewBuilder;
 
-watch::ReverseProbeReceived makeReverseProbe(const std::string& node, const std::string& claimed,
-                                             const std::string& source) {
-    watch::ReverseProbeReceived probe;
+poller::ReverseProbeReceived makeReverseProbe(const std::string& node, const std::string& claimed,
+                                              const std::string& source) {
+    poller::ReverseProbeReceived probe;
     probe.node = probe.advertisedName = node;
     probe.advertisedAddress = *base::Endpoint::parse(claimed);
     probe.source = *base::Endpoint::parse(source);
@@ -35,7 +35,7 @@ TEST(AddressFindings, ReportsUnpolledNodeMovingToLoopback) {
     std::string address = "10.0.1.1:7946";
     const auto round = [&] {
         scenario.wait(5s).pollRound({"a"}, [&](ViewBuilder& view) {
-            view.row("b", watch::ReportedState::Alive, address.starts_with("10.") ? 1 : 2)
+            view.row("b", poller::ReportedState::Alive, address.starts_with("10.") ? 1 : 2)
                 .address(address);
         });
     };
@@ -136,7 +136,7 @@ TEST(AddressFindings, ReportsConflictingGossipedAddress) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 3);
     scenario.pollAll(all);
-    watch::GossipReceived alive = test::aliveGossip("a-02", "a-03", 5);
+    poller::GossipReceived alive = test::aliveGossip("a-02", "a-03", 5);
     alive.address = *base::Endpoint::parse("10.9.9.9:7946");
     scenario.feed(alive);
     EXPECT_TRUE(scenario.findings().empty()) << "the tables may follow";
@@ -162,7 +162,7 @@ TEST(AddressFindings, ReportsSourceAddressMismatch) {
 TEST(AddressFindings, ReportsUnexpectedNameAtAddress) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 3));
-    watch::ReverseProbeReceived probe = makeReverseProbe("a-02", "10.1.1.1:7946", "10.1.1.1:7946");
+    poller::ReverseProbeReceived probe = makeReverseProbe("a-02", "10.1.1.1:7946", "10.1.1.1:7946");
     probe.advertisedName = "thief";
     scenario.feed(probe).feed(probe);
     EXPECT_EQ(scenario.text(CauseCode::AnotherName), "at the address of a-02 answers thief");

@@ -1,8 +1,8 @@
-#include "engine/diagnosis/link_findings.h"
+#include "engine/diagnosis/rules/checks/link_findings.h"
 
 #include <gtest/gtest.h>
 
-#include "tests/support/record_story.h"
+#include "tests/support/analyzer_fixture.h"
 
 namespace swimscope::diagnosis {
 namespace {
@@ -15,8 +15,8 @@ using test::memberNames;
 using test::probeAllLinks;
 using test::ViewBuilder;
 
-void fail(watch::LinkProbed& probe) {
-    probe.verdict = watch::LinkProbed::Verdict::Unreachable;
+void fail(poller::LinkProbed& probe) {
+    probe.verdict = poller::LinkProbed::Verdict::Unreachable;
     probe.rtt.reset();
 }
 
@@ -24,7 +24,7 @@ TEST(LinkFindings, IgnoresSingleFailure) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
     scenario.pollAll(all);
-    probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+    probeAllLinks(scenario, all, [](poller::LinkProbed& probe) {
         if (probe.from == "a-01" && probe.to == "a-02") {
             fail(probe);
         }
@@ -36,7 +36,7 @@ TEST(LinkFindings, RequiresMoreFailuresIfOneWayTestPasses) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 3);
     scenario.pollAll(all);
-    const auto unlucky = [](watch::LinkProbed& probe) {
+    const auto unlucky = [](poller::LinkProbed& probe) {
         if (probe.from == "a-01" && probe.to == "a-02") {
             fail(probe);
         }
@@ -44,7 +44,7 @@ TEST(LinkFindings, RequiresMoreFailuresIfOneWayTestPasses) {
     for (int i = 0; i < 3; ++i) {
         EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
         probeAllLinks(scenario, all, unlucky);
-        watch::LinkProbed direction = makeLinkResult("a-01", "a-02", /*reaches=*/false);
+        poller::LinkProbed direction = makeLinkResult("a-01", "a-02", /*reaches=*/false);
         direction.oneWayDelivered = true;
         scenario.feed(direction);
     }
@@ -57,7 +57,7 @@ TEST(LinkFindings, DetectsPartitionMissingFromMemberLists) {
     const auto left = [](const std::string& name) { return name <= "a-04"; };
     scenario.pollRound(all);
     for (int i = 0; i < 2; ++i) {
-        probeAllLinks(scenario, all, [&](watch::LinkProbed& probe) {
+        probeAllLinks(scenario, all, [&](poller::LinkProbed& probe) {
             if (left(probe.from) != left(probe.to)) {
                 fail(probe);
             }
@@ -77,7 +77,7 @@ TEST(LinkFindings, DetectsPartitionBridgedByOneMember) {
     };
     scenario.pollRound(all);
     for (int i = 0; i < 2; ++i) {
-        probeAllLinks(scenario, all, [&](watch::LinkProbed& probe) {
+        probeAllLinks(scenario, all, [&](poller::LinkProbed& probe) {
             if (side(probe.from) * side(probe.to) == 2) {
                 fail(probe);
             }
@@ -93,7 +93,7 @@ TEST(LinkFindings, ReportsDirectionOfOneWayLink) {
     const auto all = memberNames("a", 4);
     scenario.pollAll(all);
     for (int i = 0; i < 2; ++i) {
-        probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+        probeAllLinks(scenario, all, [](poller::LinkProbed& probe) {
             if (probe.from == "a-03" && probe.to == "a-01") {
                 fail(probe);
             }
@@ -109,7 +109,7 @@ TEST(LinkFindings, OneWayLinkWithTwoLostPingsIsNotPacketLoss) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 8);
     scenario.pollAll(all);
-    probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+    probeAllLinks(scenario, all, [](poller::LinkProbed& probe) {
         if (isBetween(probe, "a-01", "a-02")) {
             fail(probe);
             probe.oneWayDelivered = probe.from == "a-01";
@@ -126,7 +126,7 @@ TEST(LinkFindings, OneWayTestFindsFailingDirection) {
     const auto all = memberNames("a", 3);
     scenario.pollAll(all);
     for (int i = 0; i < 2; ++i) {
-        probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+        probeAllLinks(scenario, all, [](poller::LinkProbed& probe) {
             if (isBetween(probe, "a-01", "a-02")) {
                 fail(probe);
                 probe.oneWayDelivered = probe.from == "a-01";
@@ -144,7 +144,7 @@ TEST(LinkFindings, BrokenLinkIsOneFinding) {
     scenario.pollAll(all);
     probeAllLinks(scenario, all);
     for (int i = 0; i < 2; ++i) {
-        probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+        probeAllLinks(scenario, all, [](poller::LinkProbed& probe) {
             if (isBetween(probe, "a-01", "a-02")) {
                 fail(probe);
             }
@@ -173,7 +173,7 @@ TEST(LinkFindings, IsolatedNodeIsOneFinding) {
     const auto all = memberNames("a", 5);
     scenario.pollAll(all);
     for (int i = 0; i < 2; ++i) {
-        probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+        probeAllLinks(scenario, all, [](poller::LinkProbed& probe) {
             if (probe.from == "a-04" || probe.to == "a-04") {
                 fail(probe);
             }
@@ -189,13 +189,13 @@ TEST(LinkFindings, UnpingableNodeWithWorkingTcpHasBlockedUdp) {
         AnalyzerFixture scenario;
         const auto all = memberNames("a", members);
         scenario.pollAll(all);
-        probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+        probeAllLinks(scenario, all, [](poller::LinkProbed& probe) {
             if (probe.from == "a-02" || probe.to == "a-02") {
                 fail(probe);
             }
             // It does not even hear what it is asked.
             if (probe.from == "a-02") {
-                probe.verdict = watch::LinkProbed::Verdict::HelperUnresponsive;
+                probe.verdict = poller::LinkProbed::Verdict::HelperUnresponsive;
             }
         });
         EXPECT_EQ(scenario.text(CauseCode::UdpBlocked),
@@ -217,8 +217,8 @@ TEST(LinkFindings, IgnoresLinksToDeadNodes) {
 TEST(LinkFindings, IgnoresUnresponsiveHelper) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 3));
-    watch::LinkProbed mute = makeLinkResult("a-01", "a-02", false);
-    mute.verdict = watch::LinkProbed::Verdict::HelperUnresponsive;
+    poller::LinkProbed mute = makeLinkResult("a-01", "a-02", false);
+    mute.verdict = poller::LinkProbed::Verdict::HelperUnresponsive;
     scenario.feed(mute).feed(mute).feed(mute);
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }

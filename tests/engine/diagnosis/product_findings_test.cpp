@@ -1,8 +1,8 @@
-#include "engine/diagnosis/product_findings.h"
+#include "engine/diagnosis/rules/checks/product_findings.h"
 
 #include <gtest/gtest.h>
 
-#include "tests/support/record_story.h"
+#include "tests/support/analyzer_fixture.h"
 
 namespace swimscope::diagnosis {
 namespace {

@@ -1,9 +1,9 @@
-#include "engine/diagnosis/replica_findings.h"
+#include "engine/diagnosis/rules/checks/replica_findings.h"
 
 #include <gtest/gtest.h>
 
 #include "tests/support/alertmanager_state.h"
-#include "tests/support/record_story.h"
+#include "tests/support/analyzer_fixture.h"
 
 namespace swimscope::diagnosis {
 namespace {
@@ -112,8 +112,8 @@ TEST(ReplicaFindings, LaggingReplicaIsOneFinding) {
 /// Grafana's parts of one organisation, with one silence.
 base::Bytes makeOrganizationState(const std::string& number, const std::string& silence) {
     const auto parts =
-        proto::decodeFullState(AlertmanagerBuilder().silence(silence, "m", kWall + 24h).build());
-    return proto::encodeFullState(
+        apps::decodeFullState(AlertmanagerBuilder().silence(silence, "m", kWall + 24h).build());
+    return apps::encodeFullState(
         {{"notificationlog:" + number, {}}, {"silences:" + number, parts->back().data}});
 }
 
@@ -135,7 +135,7 @@ TEST(ReplicaFindings, ReportsMissingSilenceWithinOrganization) {
     scenario.analyzer().syncWallClock(scenario.now(), kWall);
     pollWithUserState(scenario, memberNames("gf", 2), 4, [](const std::string& observer) {
         return observer == "gf-01" ? makeOrganizationState("1", "one")
-                                   : proto::encodeFullState({{"silences:1", {}}});
+                                   : apps::encodeFullState({{"silences:1", {}}});
     });
     EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
               "silence one of organisation 1 (job=web: m) is missing at gf-02, active until "

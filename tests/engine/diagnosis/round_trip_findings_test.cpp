@@ -1,8 +1,8 @@
-#include "engine/diagnosis/round_trip_findings.h"
+#include "engine/diagnosis/rules/checks/round_trip_findings.h"
 
 #include <gtest/gtest.h>
 
-#include "tests/support/record_story.h"
+#include "tests/support/analyzer_fixture.h"
 
 namespace swimscope::diagnosis {
 namespace {
@@ -18,7 +18,7 @@ TEST(RoundTripFindings, ReportsSlowLink) {
     const auto all = memberNames("a", 6);
     scenario.pollAll(all);
     for (int i = 0; i < 3; ++i) {
-        probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+        probeAllLinks(scenario, all, [](poller::LinkProbed& probe) {
             if (isBetween(probe, "a-01", "a-02")) {
                 probe.rtt = 85ms;
             }
@@ -35,7 +35,7 @@ TEST(RoundTripFindings, OneFastSampleClearsLink) {
     const auto all = memberNames("a", 6);
     scenario.pollAll(all);
     for (int i = 0; i < 3; ++i) {
-        probeAllLinks(scenario, all, [i](watch::LinkProbed& probe) {
+        probeAllLinks(scenario, all, [i](poller::LinkProbed& probe) {
             if (isBetween(probe, "a-01", "a-02")) {
                 probe.rtt = i == 1 ? 2ms : 85ms;
             }
@@ -49,7 +49,7 @@ TEST(RoundTripFindings, LinkFastFromOneEndIsNotSlow) {
     const auto all = memberNames("a", 6);
     scenario.pollAll(all);
     for (int i = 0; i < 3; ++i) {
-        probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+        probeAllLinks(scenario, all, [](poller::LinkProbed& probe) {
             if (probe.from == "a-01" && probe.to == "a-02") {
                 probe.rtt = 85ms;
             }
@@ -63,7 +63,7 @@ TEST(RoundTripFindings, RemoteSiteIsNotAnOutlier) {
     const auto all = memberNames("a", 9);
     scenario.pollAll(all);
     for (int i = 0; i < 3; ++i) {
-        probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+        probeAllLinks(scenario, all, [](poller::LinkProbed& probe) {
             const bool there = probe.from >= "a-06";
             const bool here = probe.to < "a-06";
             probe.rtt = there == here ? 40ms : 1ms;
@@ -77,7 +77,7 @@ TEST(RoundTripFindings, SlowMemberIsOneFinding) {
     const auto all = memberNames("a", 6);
     scenario.pollAll(all);
     for (int i = 0; i < 3; ++i) {
-        probeAllLinks(scenario, all, [](watch::LinkProbed& probe) {
+        probeAllLinks(scenario, all, [](poller::LinkProbed& probe) {
             if (probe.from == "a-03" || probe.to == "a-03") {
                 probe.rtt = 300ms;
             }
@@ -94,7 +94,7 @@ TEST(RoundTripFindings, LocalPingsDetectSlowMember) {
     scenario.pollAll(all);
     for (int i = 0; i < 3; ++i) {
         for (const std::string& name : all) {
-            watch::PingCompleted pinged;
+            poller::PingCompleted pinged;
             pinged.node = name;
             pinged.rtt = name == "a-05" ? 400ms : 2ms;
             scenario.feed(pinged);
@@ -109,13 +109,13 @@ TEST(RoundTripFindings, ComparesSerfEstimateWithMeasurement) {
     const auto all = memberNames("a", 6);
     scenario.pollAll(all);
     for (const std::string& name : all) {
-        dialect::Coordinate coordinate;
+        apps::Coordinate coordinate;
         coordinate.error = 0.1;
         coordinate.vec[0] = name == "a-01" ? 0.5 : 0.0;
-        watch::PingCompleted pinged;
+        poller::PingCompleted pinged;
         pinged.node = name;
         pinged.rtt = 1ms;
-        pinged.payload = dialect::encodeAckPayload(coordinate);
+        pinged.payload = apps::encodeAckPayload(coordinate);
         scenario.feed(pinged);
     }
     for (int i = 0; i < 3; ++i) {

@@ -1,9 +1,9 @@
-#include "engine/diagnosis/serf_findings.h"
+#include "engine/diagnosis/rules/checks/serf_findings.h"
 
 #include <gtest/gtest.h>
 
-#include "engine/dialect/serf_state_codec.h"
-#include "tests/support/record_story.h"
+#include "engine/apps/serf/serf_state_codec.h"
+#include "tests/support/analyzer_fixture.h"
 
 namespace swimscope::diagnosis {
 namespace {
@@ -15,7 +15,7 @@ using test::pollWithUserState;
 
 base::Bytes makeSerfState(std::uint64_t eventClock, std::vector<std::string> left = {},
                           std::vector<std::string> known = {}) {
-    dialect::SerfPushPull state;
+    apps::SerfPushPull state;
     state.ltime = 10;
     state.eventLTime = eventClock;
     state.queryLTime = 1;
@@ -128,7 +128,7 @@ TEST(SerfFindings, AcknowledgedNodeStaysDeadUntilItReturns) {
         scenario.wait(5s).pollRound(four).status();
     }
     for (int i = 0; i < 10; ++i) {
-        scenario.wait(5s).feedNoResponse("db-3", watch::FetchError::Refused);
+        scenario.wait(5s).feedNoResponse("db-3", poller::FetchError::Refused);
         scenario.pollRound(all, [](test::ViewBuilder& view) { view.dead("db-3", 2); }).status();
     }
     EXPECT_FALSE(scenario.status().find("db-3")->acknowledged());

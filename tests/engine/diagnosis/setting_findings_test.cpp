@@ -1,8 +1,8 @@
-#include "engine/diagnosis/setting_findings.h"
+#include "engine/diagnosis/rules/checks/setting_findings.h"
 
 #include <gtest/gtest.h>
 
-#include "tests/support/record_story.h"
+#include "tests/support/analyzer_fixture.h"
 
 namespace swimscope::diagnosis {
 namespace {
@@ -13,18 +13,18 @@ using test::makeLinkResult;
 using test::memberNames;
 using test::ViewBuilder;
 
-watch::LinkProbed makeNack(const std::string& from, base::Duration probeTimeout) {
-    watch::LinkProbed probe = makeLinkResult(from, "nobody", /*reaches=*/false);
+poller::LinkProbed makeNack(const std::string& from, base::Duration probeTimeout) {
+    poller::LinkProbed probe = makeLinkResult(from, "nobody", /*reaches=*/false);
     probe.probeTimeout = probeTimeout;
     return probe;
 }
 
 /// A pulse every 5 s.
-watch::ReverseProbeReceived makeReverseProbe(const std::string& node, double probes) {
-    watch::ReverseProbeReceived probe;
+poller::ReverseProbeReceived makeReverseProbe(const std::string& node, double probes) {
+    poller::ReverseProbeReceived probe;
     probe.node = probe.advertisedName = node;
     probe.advertisedAddress = probe.source = test::addressForName(node);
-    probe.probeCount = watch::ProbeCount{probes, 5s};
+    probe.probeCount = poller::ProbeCount{probes, 5s};
     return probe;
 }
 
@@ -84,7 +84,7 @@ TEST(SettingFindings, IgnoresRatesDistortedByIndirectPings) {
             for (const std::string& name : all) {
                 scenario.feed(makeReverseProbe(name, name == "a-02" ? probes / 2.3 : probes));
             }
-            scenario.feed(watch::PingCompleted{"a-04", test::addressForName("a-04"), {}, {}});
+            scenario.feed(poller::PingCompleted{"a-04", test::addressForName("a-04"), {}, {}});
             scenario.wait(5s).pollRound(all);
             EXPECT_EQ(scenario.count(CauseCode::SettingDiffers), 0u) << i << scenario.dump();
         }

@@ -1,4 +1,4 @@
-#include "engine/diagnosis/verdict.h"
+#include "engine/diagnosis/state/verdict.h"
 
 #include <gtest/gtest.h>
 

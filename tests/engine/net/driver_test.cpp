@@ -7,19 +7,19 @@
 namespace swimscope::net {
 namespace {
 
-using machine::ExchangeId;
+using io::ExchangeId;
 
 /// Answers datagrams and streams with what it was sent, and remembers what it saw.
-struct EchoMachine final : machine::StateMachine {
+struct EchoMachine final : io::StateMachine {
     void datagram(base::Instant, const base::Endpoint& from, base::BytesView bytes) override {
         lastDatagram = std::string(base::asText(bytes));
         lastFrom = from;
         if (echoes) {
-            actions.push_back(machine::SendDatagram{from, base::toBytes(bytes)});
+            actions.push_back(io::SendDatagram{from, base::toBytes(bytes)});
         }
     }
     void datagramFailed(base::Instant, const base::Endpoint&,
-                        const machine::NetworkError& error) override {
+                        const io::NetworkError& error) override {
         failure = error.reason;
     }
     void streamOpened(base::Instant, ExchangeId) override { ++opened; }
@@ -27,17 +27,17 @@ struct EchoMachine final : machine::StateMachine {
     void streamData(base::Instant, ExchangeId id, base::BytesView bytes) override {
         streamed += base::asText(bytes);
         if (echoes) {
-            actions.push_back(machine::SendOnStream{id, base::toBytes(bytes)});
+            actions.push_back(io::SendOnStream{id, base::toBytes(bytes)});
         }
     }
     void streamEnded(base::Instant, ExchangeId id) override {
         ended = true;
-        actions.push_back(machine::CloseStream{id});
+        actions.push_back(io::CloseStream{id});
     }
-    void streamFailed(base::Instant, ExchangeId, const machine::NetworkError& error) override {
+    void streamFailed(base::Instant, ExchangeId, const io::NetworkError& error) override {
         streamFailure = error.reason;
     }
-    void resolved(base::Instant, machine::ResolveId, std::span<const base::Endpoint> found,
+    void resolved(base::Instant, io::ResolveId, std::span<const base::Endpoint> found,
                   const base::LocalizedText&) override {
         addresses.assign(found.begin(), found.end());
     }
@@ -48,12 +48,12 @@ struct EchoMachine final : machine::StateMachine {
         }
     }
     std::optional<base::Instant> deadline() const override { return due; }
-    void takeActions(std::vector<machine::Action>& out) override {
+    void takeActions(std::vector<io::Action>& out) override {
         out.clear();
         std::swap(out, actions);
     }
 
-    std::vector<machine::Action> actions;
+    std::vector<io::Action> actions;
     bool echoes = false;
     std::string lastDatagram;
     base::Endpoint lastFrom;
@@ -77,7 +77,7 @@ struct Host {
                                           [this](base::Instant) { ++drained; });
         driver->start();
     }
-    void perform(machine::Action action) {
+    void perform(io::Action action) {
         machine.actions.push_back(std::move(action));
         driver->flush();
     }
@@ -96,7 +96,7 @@ TEST_F(DriverTest, EchoesPacket) {
     Host a(loop);
     Host b(loop);
     b.machine.echoes = true;
-    a.perform(machine::SendDatagram{b.address, base::toBytes("ping")});
+    a.perform(io::SendDatagram{b.address, base::toBytes("ping")});
     ASSERT_TRUE(runUntil(loop, [&] { return a.machine.lastDatagram == "ping"; }));
     EXPECT_GT(a.drained, 0);
     EXPECT_GT(b.drained, 0);
@@ -107,7 +107,7 @@ TEST_F(DriverTest, AcceptsEmptyDrainCallback) {
     EchoMachine machine;
     Driver driver(loop, *Sockets::bind(loop, kAnyLoopbackPort), machine, {});
     driver.start();
-    machine.actions.push_back(machine::SendDatagram{a.address, base::toBytes("ping")});
+    machine.actions.push_back(io::SendDatagram{a.address, base::toBytes("ping")});
     driver.flush();
     EXPECT_TRUE(runUntil(loop, [&] { return a.machine.lastDatagram == "ping"; }));
 }
@@ -116,22 +116,22 @@ TEST_F(DriverTest, EchoesStreamAndBecomesIdle) {
     Host a(loop);
     Host b(loop);
     b.machine.echoes = true;
-    a.perform(machine::OpenStream{{1}, b.address, std::chrono::seconds(60)});
-    a.perform(machine::SendOnStream{{1}, base::toBytes("over TCP")});
+    a.perform(io::OpenStream{{1}, b.address, std::chrono::seconds(60)});
+    a.perform(io::SendOnStream{{1}, base::toBytes("over TCP")});
     ASSERT_TRUE(runUntil(loop, [&] { return a.machine.streamed == "over TCP"; }));
     EXPECT_EQ(a.machine.opened, 1);
     EXPECT_EQ(b.machine.accepted, 1);
     EXPECT_FALSE(a.driver->isIdle());
-    a.perform(machine::CloseStream{{1}});
+    a.perform(io::CloseStream{{1}});
     EXPECT_TRUE(runUntil(loop, [&] { return a.driver->isIdle() && b.driver->isIdle(); }));
     EXPECT_TRUE(b.machine.ended);
 }
 
 TEST_F(DriverTest, ReportsSendAndDialFailures) {
     Host a(loop);
-    a.perform(machine::SendDatagram{{*base::IpAddress::parse("::1"), 9}, base::toBytes("x")});
+    a.perform(io::SendDatagram{{*base::IpAddress::parse("::1"), 9}, base::toBytes("x")});
     EXPECT_FALSE(a.machine.failure.empty());
-    a.perform(machine::OpenStream{{1}, {base::IpAddress(), 9}, std::chrono::seconds(60)});
+    a.perform(io::OpenStream{{1}, {base::IpAddress(), 9}, std::chrono::seconds(60)});
     EXPECT_TRUE(runUntil(loop, [&] { return !a.machine.streamFailure.empty(); }));
 }
 
@@ -147,7 +147,7 @@ TEST_F(DriverTest, FiresTimerAtLatestDeadline) {
 
 TEST_F(DriverTest, ResolvesAddresses) {
     Host a(loop);
-    a.perform(machine::Resolve{{1}, "127.0.0.5", 99});
+    a.perform(io::Resolve{{1}, "127.0.0.5", 99});
     ASSERT_TRUE(runUntil(loop, [&] { return !a.machine.addresses.empty(); }));
     EXPECT_EQ(a.machine.addresses[0].toString(), "127.0.0.5:99");
 }
@@ -157,8 +157,8 @@ TEST_F(DriverTest, DestructionCancelsPendingWork) {
     {
         Host a(loop);
         a.machine.due = loop.now() + std::chrono::milliseconds(1);
-        a.perform(machine::OpenStream{{1}, b.address, std::chrono::seconds(60)});
-        a.perform(machine::Resolve{{1}, "localhost", 99});
+        a.perform(io::OpenStream{{1}, b.address, std::chrono::seconds(60)});
+        a.perform(io::Resolve{{1}, "localhost", 99});
     }
     bool later = false;
     loop.after(std::chrono::milliseconds(50), [&] { later = true; });
@@ -184,15 +184,15 @@ TEST_F(DriverTest, ServesMultipleAddresses) {
     driver.start();
     Host v4(loop);
     Host v6(loop, {*base::IpAddress::parse("::1"), 0});
-    v4.perform(machine::OpenStream{{1}, locals[0], std::chrono::seconds(60)});
-    v6.perform(machine::OpenStream{{1}, locals[1], std::chrono::seconds(60)});
+    v4.perform(io::OpenStream{{1}, locals[0], std::chrono::seconds(60)});
+    v6.perform(io::OpenStream{{1}, locals[1], std::chrono::seconds(60)});
     ASSERT_TRUE(runUntil(loop, [&] { return machine.accepted == 2; }));
     // What leaves takes the first socket that reaches its address, from the bound port.
     v4.machine.echoes = true;
     v6.machine.echoes = true;
     for (const Host* to : {&v4, &v6}) {
         machine.lastDatagram.clear();
-        machine.actions.push_back(machine::SendDatagram{to->address, base::toBytes("hello")});
+        machine.actions.push_back(io::SendDatagram{to->address, base::toBytes("hello")});
         driver.flush();
         ASSERT_TRUE(runUntil(loop, [&] { return machine.lastDatagram == "hello"; }));
     }
@@ -213,7 +213,7 @@ TEST_F(DriverTest, RebindsSamePortImmediately) {
         Host a(loop);
         Host b(loop);
         address = b.address;
-        a.perform(machine::OpenStream{{1}, b.address, std::chrono::seconds(60)});
+        a.perform(io::OpenStream{{1}, b.address, std::chrono::seconds(60)});
         ASSERT_TRUE(runUntil(loop, [&] { return b.machine.accepted == 1; }));
     }
     Host again(loop, address);

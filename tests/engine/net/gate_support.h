@@ -4,33 +4,32 @@
 #include <string>
 #include <vector>
 
-#include "engine/machine/machine.h"
+#include "engine/io/state_machine.h"
 #include "engine/net/gated_machine.h"
 
 namespace swimscope::net {
 
 /// Writes down every input as one word and asks for what a test puts into `actions`.
-struct RecordingMachine final : machine::StateMachine {
+struct RecordingMachine final : io::StateMachine {
     void datagram(base::Instant, const base::Endpoint&, base::BytesView bytes) override {
         record("datagram " + std::string(base::asText(bytes)));
     }
     void datagramFailed(base::Instant, const base::Endpoint&,
-                        const machine::NetworkError& error) override {
+                        const io::NetworkError& error) override {
         record("unsent " + error.reason);
     }
-    void streamOpened(base::Instant, machine::ExchangeId) override { record("opened"); }
-    void streamAccepted(base::Instant, machine::ExchangeId, const base::Endpoint&) override {
+    void streamOpened(base::Instant, io::ExchangeId) override { record("opened"); }
+    void streamAccepted(base::Instant, io::ExchangeId, const base::Endpoint&) override {
         record("accepted");
     }
-    void streamData(base::Instant, machine::ExchangeId, base::BytesView bytes) override {
+    void streamData(base::Instant, io::ExchangeId, base::BytesView bytes) override {
         record("data " + std::string(base::asText(bytes)));
     }
-    void streamEnded(base::Instant, machine::ExchangeId) override { record("ended"); }
-    void streamFailed(base::Instant, machine::ExchangeId,
-                      const machine::NetworkError& error) override {
+    void streamEnded(base::Instant, io::ExchangeId) override { record("ended"); }
+    void streamFailed(base::Instant, io::ExchangeId, const io::NetworkError& error) override {
         record("failed " + error.reason);
     }
-    void resolved(base::Instant, machine::ResolveId, std::span<const base::Endpoint>,
+    void resolved(base::Instant, io::ResolveId, std::span<const base::Endpoint>,
                   const base::LocalizedText&) override {
         record("resolved");
     }
@@ -41,14 +40,14 @@ struct RecordingMachine final : machine::StateMachine {
         }
     }
     std::optional<base::Instant> deadline() const override { return due; }
-    void takeActions(std::vector<machine::Action>& out) override {
+    void takeActions(std::vector<io::Action>& out) override {
         out.clear();
         std::swap(out, actions);
     }
     void record(std::string entry) { inputs.push_back(std::move(entry)); }
 
     std::vector<std::string> inputs;
-    std::vector<machine::Action> actions;
+    std::vector<io::Action> actions;
     std::optional<base::Instant> due;
 };
 
@@ -83,7 +82,7 @@ struct GateFixture {
     /// Everything that got to the sockets, as one word each.
     std::vector<std::string> sockets;
 
-    void perform(machine::Action action) {
+    void perform(io::Action action) {
         machine.setNow(now);
         inner.actions.push_back(std::move(action));
         drain();
@@ -92,7 +91,7 @@ struct GateFixture {
         machine.datagram(now, peer, base::toBytes(text));
         drain();
     }
-    void data(machine::ExchangeId id, const std::string& text) {
+    void data(io::ExchangeId id, const std::string& text) {
         machine.streamData(now, id, base::toBytes(text));
         drain();
     }
@@ -111,23 +110,23 @@ struct GateFixture {
         now = end;
     }
     void drain() {
-        std::vector<machine::Action> actions;
+        std::vector<io::Action> actions;
         machine.takeActions(actions);
-        for (const machine::Action& action : actions) {
+        for (const io::Action& action : actions) {
             sockets.push_back(describe(action));
         }
     }
-    static std::string describe(const machine::Action& action) {
-        if (const auto* datagram = std::get_if<machine::SendDatagram>(&action)) {
+    static std::string describe(const io::Action& action) {
+        if (const auto* datagram = std::get_if<io::SendDatagram>(&action)) {
             return "send " + std::string(base::asText(datagram->bytes));
         }
-        if (const auto* bytes = std::get_if<machine::SendOnStream>(&action)) {
+        if (const auto* bytes = std::get_if<io::SendOnStream>(&action)) {
             return "write " + std::string(base::asText(bytes->bytes));
         }
-        if (std::holds_alternative<machine::OpenStream>(action)) {
+        if (std::holds_alternative<io::OpenStream>(action)) {
             return "dial";
         }
-        return std::holds_alternative<machine::CloseStream>(action) ? "close" : "resolve";
+        return std::holds_alternative<io::CloseStream>(action) ? "close" : "resolve";
     }
 
     const base::Endpoint peer{base::IpAddress::v4(127, 0, 0, 1), 7946};

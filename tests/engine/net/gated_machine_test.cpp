@@ -12,9 +12,7 @@ using std::chrono::milliseconds;
 
 class GatedMachineTest : public testing::Test, protected GateFixture {
 protected:
-    machine::SendDatagram makePacket(const std::string& text) {
-        return {peer, base::toBytes(text)};
-    }
+    io::SendDatagram makePacket(const std::string& text) { return {peer, base::toBytes(text)}; }
 };
 
 TEST_F(GatedMachineTest, OpenGatePassesTraffic) {

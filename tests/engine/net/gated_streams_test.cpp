@@ -10,18 +10,18 @@ namespace {
 
 using std::chrono::milliseconds;
 
-constexpr machine::ExchangeId kOutbound{1};
-constexpr machine::ExchangeId kInbound{2};
+constexpr io::ExchangeId kOutbound{1};
+constexpr io::ExchangeId kInbound{2};
 
 class GatedStreamsTest : public testing::Test, protected GateFixture {
 protected:
     void dial(base::Duration timeout = std::chrono::seconds(10)) {
-        perform(machine::OpenStream{kOutbound, peer, timeout});
+        perform(io::OpenStream{kOutbound, peer, timeout});
     }
-    void write(machine::ExchangeId id, const std::string& text) {
-        perform(machine::SendOnStream{id, base::toBytes(text)});
+    void write(io::ExchangeId id, const std::string& text) {
+        perform(io::SendOnStream{id, base::toBytes(text)});
     }
-    void close(machine::ExchangeId id) { perform(machine::CloseStream{id}); }
+    void close(io::ExchangeId id) { perform(io::CloseStream{id}); }
     void opened() {
         machine.streamOpened(now, kOutbound);
         drain();
@@ -114,7 +114,7 @@ TEST_F(GatedStreamsTest, DeliversDataBeforeFailure) {
     accepted();
     gate.streamDelay = milliseconds(50);
     data(kInbound, "last words");
-    machine.streamFailed(now, kInbound, {machine::Failure::Reset, base::verbatim("reset")});
+    machine.streamFailed(now, kInbound, {io::Failure::Reset, base::verbatim("reset")});
     advance(milliseconds(100));
     EXPECT_EQ(inner.inputs, (Log{"accepted", "data last words", "failed reset"}));
     EXPECT_FALSE(machine.deadline());

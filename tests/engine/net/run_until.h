@@ -6,7 +6,7 @@
 
 #include "engine/base/address.h"
 #include "engine/net/loop.h"
-#include "tests/support/own_host.h"
+#include "tests/support/loopback_address.h"
 
 namespace swimscope::net {
 

@@ -13,7 +13,7 @@ namespace swimscope::net {
 namespace {
 
 using asio::ip::tcp;
-using machine::ExchangeId;
+using io::ExchangeId;
 
 struct Stream {
     bool opened = false;
@@ -35,7 +35,7 @@ struct StreamInbox final : TcpChannel::Owner {
         all.insert(all.end(), bytes.begin(), bytes.end());
     }
     void onStreamEnded(ExchangeId id) override { streams[id].ended = true; }
-    void onStreamFailed(ExchangeId id, const machine::NetworkError& error) override {
+    void onStreamFailed(ExchangeId id, const io::NetworkError& error) override {
         streams[id].failure = error.reason;
     }
 

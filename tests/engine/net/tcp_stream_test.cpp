@@ -20,7 +20,7 @@ struct TcpStreamTest : testing::Test, TcpStream::Owner {
     void streamOpened(TcpStream&) override { opened = true; }
     void streamData(TcpStream&, base::BytesView bytes) override { received += base::asText(bytes); }
     void streamEnded(TcpStream&) override { ended = true; }
-    void streamFailed(TcpStream& stream, const machine::NetworkError& error) override {
+    void streamFailed(TcpStream& stream, const io::NetworkError& error) override {
         EXPECT_TRUE(stream.isClosed());
         failure = error.reason;
     }
@@ -29,7 +29,7 @@ struct TcpStreamTest : testing::Test, TcpStream::Owner {
 
     std::shared_ptr<TcpStream> dialPeer() {
         auto stream =
-            std::make_shared<TcpStream>(*this, machine::ExchangeId{1}, tcp::socket(loop.context()));
+            std::make_shared<TcpStream>(*this, io::ExchangeId{1}, tcp::socket(loop.context()));
         stream->dial(acceptor.local_endpoint(), std::chrono::seconds(60));
         acceptor.accept(peer);
         return stream;

@@ -33,7 +33,7 @@ TEST(Console, ParsesEveryCommand) {
     EXPECT_EQ(parseAs<AcknowledgeCommand>("acknowledge db-1").node, "db-1");
     EXPECT_FALSE(parseAs<AcknowledgeCommand>("acknowledge --undo db-1").acknowledged);
     EXPECT_EQ(parseAs<SetTagsCommand>("tag a=1 b= c=x=y").tags,
-              (dialect::Tags{{"a", "1"}, {"b", ""}, {"c", "x=y"}}));
+              (apps::Tags{{"a", "1"}, {"b", ""}, {"c", "x=y"}}));
     const UserEventCommand event = parseAs<UserEventCommand>("event deploy 1.2 now");
     EXPECT_EQ(event.name, "deploy");
     EXPECT_EQ(text(event.payload), "1.2 now");

@@ -109,7 +109,7 @@ TEST(Settings, ReservesConfiguredPortForLocalNode) {
     settings.bind = "127.0.0.9:99";
     EXPECT_EQ(checkSettings(settings)->bind.toString(), "127.0.0.9:0");
     EXPECT_EQ(checkSettings(settings)->listen.front().toString(), "127.0.0.9:99");
-    settings.mode = observe::AccessMode::Observe;
+    settings.mode = events::AccessMode::Observe;
     EXPECT_EQ(checkSettings(settings)->bind.toString(), "127.0.0.9:99") << "members ping us there";
 }
 

@@ -1,4 +1,4 @@
-#include "engine/swim/awareness.h"
+#include "engine/swim/probe/awareness.h"
 
 #include <gtest/gtest.h>
 

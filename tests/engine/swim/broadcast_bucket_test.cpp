@@ -1,4 +1,4 @@
-#include "engine/swim/broadcast_bucket.h"
+#include "engine/swim/gossip/broadcast_bucket.h"
 
 #include <algorithm>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "engine/swim/broadcast_queue.h"
+#include "engine/swim/gossip/broadcast_queue.h"
 
 #include <algorithm>
 #include <map>

@@ -1,4 +1,4 @@
-#include "engine/swim/exchange.h"
+#include "engine/swim/stream/exchange.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "engine/swim/identity_pool.h"
+#include "engine/swim/membership/identity_pool.h"
 
 #include <string>
 #include <vector>

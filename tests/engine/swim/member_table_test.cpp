@@ -1,4 +1,4 @@
-#include "engine/swim/member_table.h"
+#include "engine/swim/membership/member_table.h"
 
 #include <algorithm>
 #include <functional>

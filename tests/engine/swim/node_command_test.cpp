@@ -4,7 +4,7 @@
 
 #include "engine/base/random.h"
 #include "engine/wire/message_codec.h"
-#include "tests/engine/swim/pair.h"
+#include "tests/engine/swim/test_cluster.h"
 
 namespace swimscope::swim {
 namespace {

@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "tests/engine/swim/pair.h"
+#include "tests/engine/swim/test_cluster.h"
 
 namespace swimscope::swim {
 namespace {
@@ -80,10 +80,10 @@ TEST(Joining, PassesNameHintToTransport) {
     VirtualNetwork network;
     Host& a = network.add(namedConfig("a"));
     a.node->command(network.now(), 1, Join{{"n7/10.0.0.9:1"}});
-    std::vector<machine::Action> actions;
+    std::vector<io::Action> actions;
     a.node->takeActions(actions);
     ASSERT_EQ(actions.size(), 1u);
-    EXPECT_EQ(std::get<machine::OpenStream>(actions[0]).node, "n7");
+    EXPECT_EQ(std::get<io::OpenStream>(actions[0]).node, "n7");
 }
 
 TEST(Joining, ResolvesHostName) {

@@ -2,7 +2,7 @@
 
 #include "engine/wire/message_codec.h"
 #include "engine/wire/stream_codec.h"
-#include "tests/engine/swim/pair.h"
+#include "tests/engine/swim/test_cluster.h"
 
 namespace swimscope::swim {
 namespace {

@@ -3,7 +3,7 @@
 #include "engine/base/random.h"
 #include "engine/wire/packet_codec.h"
 #include "engine/wire/stream_codec.h"
-#include "tests/engine/swim/pair.h"
+#include "tests/engine/swim/test_cluster.h"
 #include "tests/support/vectors.h"
 
 namespace swimscope::swim {

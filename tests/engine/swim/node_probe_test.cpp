@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/wire/message_codec.h"
-#include "tests/engine/swim/pair.h"
+#include "tests/engine/swim/test_cluster.h"
 
 namespace swimscope::swim {
 namespace {
@@ -157,7 +157,7 @@ TEST(Probing, SendFailureStartsFallbackImmediately) {
     ASSERT_TRUE(pair.runUntil([&] { return pair.a().node->counters().probes > probes; }));
     const auto streams = pair.a().node->counters().streamsOut;
     pair.a().node->datagramFailed(pair.network.now(), pair.b().address,
-                                  {machine::Failure::Unreachable, base::verbatim("unreachable")});
+                                  {io::Failure::Unreachable, base::verbatim("unreachable")});
     EXPECT_EQ(pair.a().node->counters().streamsOut, streams + 1);
 }
 

@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "tests/engine/swim/pair.h"
+#include "tests/engine/swim/test_cluster.h"
 
 namespace swimscope::swim {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "engine/swim/limits.h"
 #include "engine/wire/stream_codec.h"
-#include "tests/engine/swim/pair.h"
+#include "tests/engine/swim/test_cluster.h"
 
 namespace swimscope::swim {
 namespace {
@@ -127,7 +127,7 @@ TEST(Streams, LimitsInboundStreams) {
     for (std::size_t i = 0; i < kMaxInboundStreams + 5; ++i) {
         a.node->streamAccepted(network.now(), {1000 + 2 * i}, kExternalAddress);
     }
-    std::vector<machine::Action> actions;
+    std::vector<io::Action> actions;
     a.node->takeActions(actions);
     EXPECT_EQ(actions.size(), 5u);
 }
@@ -150,19 +150,19 @@ TEST(Streams, ClosesPushPullAboveLimit) {
     for (std::uint64_t i = 0; i < kMaxServedPushPulls; ++i) {
         begin(1000 + 2 * i);
     }
-    std::vector<machine::Action> actions;
+    std::vector<io::Action> actions;
     a.node->takeActions(actions);
     EXPECT_TRUE(actions.empty());
     begin(5000);
     a.node->takeActions(actions);
     ASSERT_EQ(actions.size(), 1u);
-    EXPECT_TRUE(std::holds_alternative<machine::CloseStream>(actions[0]));
+    EXPECT_TRUE(std::holds_alternative<io::CloseStream>(actions[0]));
     EXPECT_EQ(a.node->counters().pushPullsRefused, 1u);
     // Another kind of stream is served all the same, and one that ends makes room.
     wire::Ping ping;
     ping.seqNo = 5;
     EXPECT_FALSE(network.exchange(a, kExternalAddress, wire::encoded(ping)).empty());
-    a.node->streamFailed(network.now(), {1000}, {machine::Failure::Reset, base::verbatim("reset")});
+    a.node->streamFailed(network.now(), {1000}, {io::Failure::Reset, base::verbatim("reset")});
     begin(5002);
     EXPECT_EQ(a.node->counters().pushPullsRefused, 1u);
     // Those that have fallen silent keep nobody out.
@@ -188,7 +188,7 @@ TEST(Streams, IgnoresInputForUnknownStreams) {
     a.node->streamOpened(network.now(), {77});
     a.node->streamData(network.now(), {77}, base::Bytes{1});
     a.node->streamEnded(network.now(), {77});
-    a.node->streamFailed(network.now(), {77}, {machine::Failure::Other, base::verbatim("x")});
+    a.node->streamFailed(network.now(), {77}, {io::Failure::Other, base::verbatim("x")});
     EXPECT_EQ(a.log.size(), 1u);
 }
 
@@ -232,7 +232,7 @@ TEST(Streams, RejectsStreamsBeforeStart) {
     Options options = Options::preset(Timing::Local);
     options.name = "a";
     Node node(options, {}, delegate, /*seed=*/1);
-    node.streamAccepted(base::Instant{}, machine::ExchangeId{2}, kExternalAddress);
+    node.streamAccepted(base::Instant{}, io::ExchangeId{2}, kExternalAddress);
     std::vector<Event> events;
     node.takeEvents(events);
     ASSERT_EQ(events.size(), 1u);

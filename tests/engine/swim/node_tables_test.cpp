@@ -1,8 +1,8 @@
 #include <gtest/gtest.h>
 
 #include "engine/base/random.h"
-#include "engine/swim/member_table.h"
-#include "tests/engine/swim/pair.h"
+#include "engine/swim/membership/member_table.h"
+#include "tests/engine/swim/test_cluster.h"
 
 namespace swimscope::swim {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "tests/support/node_pair.h"
+#include "tests/support/virtual_network.h"
 
 namespace swimscope::swim {
 namespace {
@@ -58,7 +58,7 @@ TEST(Node, IgnoresInputBeforeStart) {
     node.datagram(base::Instant(1s), options.advertise, bytes);
     node.expire(base::Instant(2s));
     EXPECT_EQ(node.deadline(), std::nullopt);
-    std::vector<machine::Action> actions;
+    std::vector<io::Action> actions;
     node.takeActions(actions);
     EXPECT_TRUE(actions.empty());
 }

@@ -1,4 +1,4 @@
-#include "engine/swim/probe.h"
+#include "engine/swim/probe/probe.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "engine/swim/suspicion.h"
+#include "engine/swim/membership/suspicion.h"
 
 #include <gtest/gtest.h>
 

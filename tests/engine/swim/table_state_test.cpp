@@ -1,4 +1,4 @@
-#include "engine/swim/table_state.h"
+#include "engine/swim/stream/table_state.h"
 
 #include <gtest/gtest.h>
 

@@ -1,10 +1,10 @@
-#include "engine/swim/transition.h"
+#include "engine/swim/membership/transition.h"
 
 #include <gtest/gtest.h>
 
 #include "engine/wire/message_codec.h"
-#include "tests/support/node_pair.h"
 #include "tests/support/vectors.h"
+#include "tests/support/virtual_network.h"
 
 namespace swimscope::swim {
 namespace {

@@ -1,4 +1,4 @@
-#include "engine/swim/version_check.h"
+#include "engine/swim/membership/version_check.h"
 
 #include <gtest/gtest.h>
 

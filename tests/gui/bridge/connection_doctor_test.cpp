@@ -3,7 +3,7 @@
 #include <QSignalSpy>
 
 #include "gui/bridge/session_bridge.h"
-#include "gui/models/engine_text.h"
+#include "gui/models/common/engine_text.h"
 #include "tests/gui/support/addresses.h"
 #include "tests/gui/support/test_program.h"
 

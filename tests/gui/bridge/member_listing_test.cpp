@@ -2,7 +2,7 @@
 
 #include <QtTest>
 
-#include "tests/gui/support/reports.h"
+#include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;

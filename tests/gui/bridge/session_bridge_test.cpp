@@ -3,7 +3,7 @@
 #include <QSignalSpy>
 #include <QtTest>
 
-#include "tests/gui/support/reports.h"
+#include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
@@ -29,7 +29,7 @@ class SessionBridgeTest : public QObject {
     /// Once our own node is one of them: it then knows the others too.
     int aliveCount() {
         const bool joined = m_bridge->status().connectionState().kind ==
-                            swimscope::observe::ConnectionState::Kind::Joined;
+                            swimscope::events::ConnectionState::Kind::Joined;
         return joined ? m_bridge->nodes().countByState(MemberState::Alive) : 0;
     }
     /// Some node of the demo that is not ourselves.

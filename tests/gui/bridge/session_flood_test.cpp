@@ -4,19 +4,19 @@
 #include <mutex>
 
 #include "gui/bridge/session_bridge.h"
-#include "tests/gui/support/reports.h"
+#include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
 using swimscope::gui::test::EventBuilder;
-namespace observe = swimscope::observe;
+namespace events = swimscope::events;
 namespace session = swimscope::session;
 namespace swim = swimscope::swim;
 
 /// What a session has to say, and what it was asked.
 struct Script {
-    std::vector<observe::EventRecord> records;
-    std::vector<observe::EventRecord> finalRecords;
+    std::vector<events::EventRecord> records;
+    std::vector<events::EventRecord> finalRecords;
     bool left = false;
 };
 
@@ -32,7 +32,7 @@ public:
         }
         return ++m_lastId;
     }
-    bool take(observe::EventBatch& batch) override {
+    bool take(events::EventBatch& batch) override {
         batch.records = std::exchange(m_script.records, {});
         return !batch.records.empty();
     }
@@ -64,7 +64,7 @@ private Q_SLOTS:
                 builder.joined("member-" + std::to_string(i));
             }
         }
-        m_script = {builder.take(), builder.add(observe::SessionEnded{}).take()};
+        m_script = {builder.take(), builder.add(events::SessionEnded{}).take()};
         m_bridge = std::make_unique<SessionBridge>(
             [this](const ConnectionSettings&)
                 -> swimscope::base::Result<std::unique_ptr<session::Session>> {

@@ -37,7 +37,7 @@ private Q_SLOTS:
         QCOMPARE(mapped->keys[1].size(), std::size_t(32));
         QCOMPARE(mapped->timing, swim::Timing::Wan);
         QCOMPARE(mapped->app, std::string("serf"));
-        QCOMPARE(mapped->tags, (swimscope::dialect::Tags{{"role", "scope"}, {"zone", "a"}}));
+        QCOMPARE(mapped->tags, (swimscope::apps::Tags{{"role", "scope"}, {"zone", "a"}}));
         QCOMPARE(mapped->meta.value(), base::toBytes(std::string_view("h\xc3\xa9llo")));
         QCOMPARE(mapped->demoNodes, std::size_t(5));
     }

@@ -10,8 +10,8 @@
 #include <thread>
 #include <vector>
 
-#include "gui/models/beliefs_model.h"
-#include "tests/gui/support/tables.h"
+#include "gui/models/member_views/member_views_model.h"
+#include "tests/gui/support/member_view_builder.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
@@ -27,7 +27,7 @@ std::clock_t threadCpuTime() {
 
 /// Tables of `observers` of `members`, whose records are shared as an engine shares them; every
 /// tenth observer holds every seventh member dead.
-std::vector<swimscope::observe::EventRecord> makeLargeCluster(int observers, int members) {
+std::vector<swimscope::events::EventRecord> makeLargeCluster(int observers, int members) {
     auto status = std::make_shared<swimscope::diagnosis::ClusterStatus>();
     std::vector<swimscope::wire::IdentityRef> records;
     for (int i = 0; i < members; ++i) {
@@ -37,13 +37,13 @@ std::vector<swimscope::observe::EventRecord> makeLargeCluster(int observers, int
     }
     test::EventBuilder builder;
     for (int i = 0; i < observers; ++i) {
-        auto view = std::make_shared<swimscope::watch::MemberView>();
+        auto view = std::make_shared<swimscope::poller::MemberView>();
         view->observer = records[static_cast<std::size_t>(i)]->name();
         for (int row = 0; row < members; ++row) {
             const bool dead = i % 10 == 0 && row % 7 == 0;
             view->rows.edit().push_back({records[static_cast<std::size_t>(row)], 1,
-                                         dead ? swimscope::watch::ReportedState::Dead
-                                              : swimscope::watch::ReportedState::Alive});
+                                         dead ? swimscope::poller::ReportedState::Dead
+                                              : swimscope::poller::ReportedState::Alive});
         }
         view->requestedAt = view->receivedAt = builder.instant();
         status->matrix.updateView(std::move(view));
@@ -58,7 +58,7 @@ std::vector<swimscope::observe::EventRecord> makeLargeCluster(int observers, int
         status->members.append({swimscope::wire::Identity::create({name}), std::move(member)});
     }
     status->matrix.computeSummaries();
-    builder.add(swimscope::observe::StatusUpdated{std::move(status)});
+    builder.add(swimscope::events::StatusUpdated{std::move(status)});
     return builder.take();
 }
 

@@ -10,7 +10,7 @@
 
 #include "gui/lab/lessons/lesson_card.h"
 #include "gui/lab/panels/node_panel.h"
-#include "gui/models/lab_model.h"
+#include "gui/models/lab/lab_model.h"
 #include "tests/gui/support/lab_frames.h"
 #include "tests/gui/support/lesson_frames.h"
 #include "tests/gui/support/test_program.h"

@@ -2,9 +2,9 @@
 
 #include <QString>
 
-#include "tests/support/own_host.h"
+#include "tests/support/loopback_address.h"
 
-/// The addresses of tests/support/own_host.h as the window takes them.
+/// The addresses of tests/support/loopback_address.h as the window takes them.
 namespace swimscope::gui::test {
 
 inline QString ownHost(int number) {

@@ -5,7 +5,7 @@
 #include <QTimer>
 #include <utility>
 
-#include "gui/models/key_vault.h"
+#include "gui/models/connection/key_store.h"
 
 namespace swimscope::gui::test {
 

@@ -2,7 +2,7 @@
 
 #include <memory>
 
-#include "engine/sim/timeline/lab_frame.h"
+#include "engine/sim/frame/lab_frame.h"
 
 namespace swimscope::gui::test {
 

@@ -2,7 +2,7 @@
 
 #include <memory>
 
-#include "engine/sim/timeline/lab_dissemination.h"
+#include "engine/sim/frame/lab_dissemination.h"
 #include "tests/gui/support/lab_comparisons.h"
 
 namespace swimscope::gui::test {

@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-#include "engine/sim/timeline/lab_frame.h"
+#include "engine/sim/frame/lab_frame.h"
 #include "tests/gui/support/lab_frames.h"
 
 namespace swimscope::gui::test {

@@ -3,7 +3,7 @@
 #include <QRegularExpression>
 #include <QTranslator>
 
-#include "gui/app/translator.h"
+#include "gui/app/platform/translator.h"
 
 namespace swimscope::gui::test {
 

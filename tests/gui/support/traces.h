@@ -2,7 +2,7 @@
 
 #include <memory>
 
-#include "engine/sim/timeline/message_trace.h"
+#include "engine/sim/frame/message_trace.h"
 
 namespace swimscope::gui::test {
 

@@ -5,11 +5,11 @@
 #include <QTemporaryDir>
 #include <memory>
 
-#include "gui/app/main_window.h"
-#include "gui/app/translator.h"
+#include "gui/app/platform/translator.h"
+#include "gui/app/window/main_window.h"
 #include "gui/bridge/session_bridge.h"
-#include "gui/models/key_vault.h"
-#include "gui/models/profile_store.h"
+#include "gui/models/connection/key_store.h"
+#include "gui/models/connection/profile_store.h"
 #include "tests/gui/support/addresses.h"
 #include "tests/gui/support/fake_keyring.h"
 
@@ -60,7 +60,7 @@ public:
 
     /// Nobody while our own node joins and does not know them yet.
     int aliveCount() const {
-        using Kind = observe::ConnectionState::Kind;
+        using Kind = events::ConnectionState::Kind;
         const Kind kind = bridge->status().connectionState().kind;
         const bool isJoining = kind == Kind::Connecting || kind == Kind::Joining;
         return isJoining ? 0 : bridge->nodes().countByState(MemberState::Alive);

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "tests/engine/session/lab/lab_watched.h"
+#include "tests/engine/session/lab/lab_harness.h"
 
 namespace swimscope::session {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "tests/engine/session/lab/lab_watched.h"
+#include "tests/engine/session/lab/lab_harness.h"
 
 namespace swimscope::session {
 namespace {
@@ -85,7 +85,7 @@ TEST(LabCommandHandler, NextCommandCancelsSeek) {
     LabHarness lab;
     const auto id = lab.lab->control(SeekTime{atSecond(100'000)});
     EXPECT_TRUE(lab.control(CancelSeek{}).ok);
-    EXPECT_TRUE(lab.awaitReport([id](const observe::EventRecord& report) {
+    EXPECT_TRUE(lab.awaitReport([id](const events::EventRecord& report) {
         const auto* result = LabHarness::find<swim::CommandResult>(report);
         return result && result->id == id && !result->ok;
     }));

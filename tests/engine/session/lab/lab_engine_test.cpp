@@ -4,13 +4,13 @@
 
 #include <gtest/gtest.h>
 
-#include "tests/engine/session/lab/lab_watched.h"
+#include "tests/engine/session/lab/lab_harness.h"
 
 namespace swimscope::session {
 namespace {
 
 template <typename Event>
-const Event* eventAs(const observe::EventRecord& report) {
+const Event* eventAs(const events::EventRecord& report) {
     return std::get_if<Event>(&report.event);
 }
 
@@ -27,32 +27,32 @@ TEST(LabEngine, ConvertsSettingsToScript) {
 
 TEST(LabEngine, StartsWithIdentityAndMemberList) {
     LabHarness lab;
-    const auto* started = lab.awaitReport([](const observe::EventRecord& report) {
-        return eventAs<observe::SessionStarted>(report) != nullptr;
+    const auto* started = lab.awaitReport([](const events::EventRecord& report) {
+        return eventAs<events::SessionStarted>(report) != nullptr;
     });
     ASSERT_TRUE(started);
-    EXPECT_EQ(eventAs<observe::SessionStarted>(*started)->name, "n-0001");
+    EXPECT_EQ(eventAs<events::SessionStarted>(*started)->name, "n-0001");
     // Messages can be written by hand at once.
-    EXPECT_GT(eventAs<observe::SessionStarted>(*started)->payloadLimits.raw.bestEffort, 0u);
-    const auto* listing = lab.awaitReport([](const observe::EventRecord& report) {
-        return eventAs<observe::MemberListing>(report) != nullptr;
+    EXPECT_GT(eventAs<events::SessionStarted>(*started)->payloadLimits.raw.bestEffort, 0u);
+    const auto* listing = lab.awaitReport([](const events::EventRecord& report) {
+        return eventAs<events::MemberListing>(report) != nullptr;
     });
     ASSERT_TRUE(listing);
-    EXPECT_TRUE(eventAs<observe::MemberListing>(*listing)->resync);
-    EXPECT_EQ(eventAs<observe::MemberListing>(*listing)->members.size(), 8u);
+    EXPECT_TRUE(eventAs<events::MemberListing>(*listing)->resync);
+    EXPECT_EQ(eventAs<events::MemberListing>(*listing)->members.size(), 8u);
 }
 
 TEST(LabEngine, ObserverIdsDependOnViewpoint) {
     LabHarness lab;
     ASSERT_TRUE(lab.control(SetViewpoint{5}).ok);
     ASSERT_TRUE(lab.control(StepPlayback{StepPlayback::Unit::ProbePeriod, 3}).ok);
-    for (const observe::EventRecord& report : lab.reports) {
+    for (const events::EventRecord& report : lab.reports) {
         EXPECT_EQ(report.observer, 0u);
     }
     ASSERT_TRUE(lab.control(SetViewpoint{sim::kNoHost}).ok);
     ASSERT_TRUE(lab.control(StepPlayback{StepPlayback::Unit::ProbePeriod, 3}).ok);
     EXPECT_TRUE(
-        lab.awaitReport([](const observe::EventRecord& report) { return report.observer == 7; }));
+        lab.awaitReport([](const events::EventRecord& report) { return report.observer == 7; }));
 }
 
 TEST(LabEngine, SeekEndsWithResync) {
@@ -60,12 +60,12 @@ TEST(LabEngine, SeekEndsWithResync) {
     lab.control(PausePlayback{});
     lab.reports.clear();
     ASSERT_TRUE(lab.control(SeekTime{atSecond(5)}).ok);
-    const auto* listing = lab.awaitReport([](const observe::EventRecord& report) {
-        return eventAs<observe::MemberListing>(report) != nullptr;
+    const auto* listing = lab.awaitReport([](const events::EventRecord& report) {
+        return eventAs<events::MemberListing>(report) != nullptr;
     });
     ASSERT_TRUE(listing);
     EXPECT_EQ(listing->instant, atSecond(5));
-    EXPECT_TRUE(eventAs<observe::MemberListing>(*listing)->resync);
+    EXPECT_TRUE(eventAs<events::MemberListing>(*listing)->resync);
 }
 
 TEST(LabEngine, ExplainsStepsAfterSeekAndViewpointChange) {

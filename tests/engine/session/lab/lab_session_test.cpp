@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "tests/engine/session/lab/lab_watched.h"
+#include "tests/engine/session/lab/lab_harness.h"
 
 namespace swimscope::session {
 namespace {
@@ -37,11 +37,11 @@ TEST(LabSession, KillIsDetectedAndCanBeUndone) {
     ASSERT_TRUE(lab.control(SeekTime{atSecond(2)}).ok);
     ASSERT_TRUE(lab.control(ApplyAction{sim::Fault(sim::Kill{3})}).ok);
     ASSERT_TRUE(lab.control(StepPlayback{StepPlayback::Unit::ProbePeriod, 20}).ok);
-    EXPECT_TRUE(lab.awaitReport([](const observe::EventRecord& report) {
+    EXPECT_TRUE(lab.awaitReport([](const events::EventRecord& report) {
         const auto* suspected = LabHarness::find<swim::Suspected>(report);
         return suspected && suspected->member.name() == "n-0003" && report.observer == 0;
     }));
-    EXPECT_TRUE(lab.awaitReport([](const observe::EventRecord& report) {
+    EXPECT_TRUE(lab.awaitReport([](const events::EventRecord& report) {
         return LabHarness::find<swim::Died>(report) != nullptr;
     }));
     const auto dead = lab.awaitFrame(
@@ -80,8 +80,8 @@ TEST(LabSession, SavedRunReplaysIdentically) {
     settings.savedRun = text;
     LabHarness opened(settings);
     ASSERT_TRUE(opened.lab) << opened.error;
-    EXPECT_TRUE(opened.awaitReport([](const observe::EventRecord& report) {
-        const auto* notice = std::get_if<observe::SessionNotice>(&report.event);
+    EXPECT_TRUE(opened.awaitReport([](const events::EventRecord& report) {
+        const auto* notice = std::get_if<events::SessionNotice>(&report.event);
         return notice && notice->text.text().starts_with("the saved run came out as it did");
     }));
     const auto settled = opened.awaitFrameAt(atSecond(15));
@@ -95,9 +95,9 @@ TEST(LabSession, ReportsHashMismatchInSavedRun) {
     settings.savedRun =
         "swimscope run 1\nend 100 5s\nhash 0000000000000001\nscript\nnodes 4\ntiming local\n";
     LabHarness lab(settings);
-    EXPECT_TRUE(lab.awaitReport([](const observe::EventRecord& report) {
-        const auto* notice = std::get_if<observe::SessionNotice>(&report.event);
-        return notice && notice->severity == observe::SessionNotice::Severity::Error;
+    EXPECT_TRUE(lab.awaitReport([](const events::EventRecord& report) {
+        const auto* notice = std::get_if<events::SessionNotice>(&report.event);
+        return notice && notice->severity == events::SessionNotice::Severity::Error;
     }));
 }
 

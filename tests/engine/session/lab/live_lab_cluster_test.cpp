@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "tests/engine/session/lab/live_lab_watched.h"
-#include "tests/engine/session/live/watching.h"
+#include "tests/engine/session/lab/live_lab_harness.h"
+#include "tests/engine/session/live/session_harness.h"
 
 namespace swimscope::session {
 namespace {
@@ -68,11 +68,11 @@ TEST(LiveCluster, FormsWithEncryptionAndLabel) {
     LiveLabHarness lab(settings);
     ASSERT_EQ(lab.error, "");
     EXPECT_TRUE(lab.awaitConverged(3));
-    const auto* started = lab.awaitReport([](const observe::EventRecord& report) {
-        return std::holds_alternative<observe::SessionStarted>(report.event);
+    const auto* started = lab.awaitReport([](const events::EventRecord& report) {
+        return std::holds_alternative<events::SessionStarted>(report.event);
     });
     ASSERT_TRUE(started);
-    EXPECT_TRUE(std::get<observe::SessionStarted>(started->event).encrypted);
+    EXPECT_TRUE(std::get<events::SessionStarted>(started->event).encrypted);
 }
 
 TEST(LiveCluster, SupportsPerNodeOptions) {

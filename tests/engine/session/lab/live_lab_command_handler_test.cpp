@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "tests/engine/session/lab/live_lab_watched.h"
-#include "tests/engine/session/live/watching.h"
+#include "tests/engine/session/lab/live_lab_harness.h"
+#include "tests/engine/session/live/session_harness.h"
 
 namespace swimscope::session {
 namespace {
@@ -37,12 +37,12 @@ TEST_F(LiveLabCommandHandlerTest, ExternalNodeCanBeIsolatedButNotStopped) {
     SessionHarness other(outsider);
     ASSERT_EQ(other.error, "");
     ASSERT_TRUE(lab.awaitConverged(4));
-    const auto awaitState = [&other](observe::ConnectionState::Kind kind) {
-        return other.awaitEvent<observe::ConnectionState>(
-                   [kind](const observe::ConnectionState& state) { return state.kind == kind; }) !=
+    const auto awaitState = [&other](events::ConnectionState::Kind kind) {
+        return other.awaitEvent<events::ConnectionState>(
+                   [kind](const events::ConnectionState& state) { return state.kind == kind; }) !=
                nullptr;
     };
-    ASSERT_TRUE(awaitState(observe::ConnectionState::Kind::Joined));
+    ASSERT_TRUE(awaitState(events::ConnectionState::Kind::Joined));
     const auto marks = lab.lab->frame()->marks;
     EXPECT_TRUE(std::any_of(marks->begin(), marks->end(), [](const sim::Mark& mark) {
         return mark.kind == sim::MarkKind::Started && mark.host == 4;
@@ -60,7 +60,7 @@ TEST_F(LiveLabCommandHandlerTest, ExternalNodeCanBeIsolatedButNotStopped) {
         return nodeAt(frame, 4).truth != HostStatus::Running &&
                nodeAt(frame, 4).reportedState == swim::State::Dead;
     }));
-    EXPECT_TRUE(awaitState(observe::ConnectionState::Kind::Alone));
+    EXPECT_TRUE(awaitState(events::ConnectionState::Kind::Alone));
     ASSERT_TRUE(lab.apply(sim::Heal{}).ok);
     ASSERT_TRUE(lab.apply(sim::JoinHosts{1, {4}}).ok);
     EXPECT_TRUE(lab.eventually([](const LabFrame& frame) {

@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "tests/engine/session/lab/live_lab_watched.h"
+#include "tests/engine/session/lab/live_lab_harness.h"
 
 namespace swimscope::session {
 namespace {
@@ -14,12 +14,12 @@ TEST(LiveLabEngine, ReportsJoinAddress) {
     LiveLabHarness lab(liveLabSettings(2));
     ASSERT_EQ(lab.error, "");
     const std::string address = (*lab.lab->frame()->identities)[0].address.toString();
-    EXPECT_TRUE(lab.awaitReport([&](const observe::EventRecord& report) {
-        const auto* started = std::get_if<observe::SessionStarted>(&report.event);
+    EXPECT_TRUE(lab.awaitReport([&](const events::EventRecord& report) {
+        const auto* started = std::get_if<events::SessionStarted>(&report.event);
         return started && started->address.toString() == address;
     }));
-    EXPECT_TRUE(lab.awaitReport([&](const observe::EventRecord& report) {
-        const auto* notice = std::get_if<observe::SessionNotice>(&report.event);
+    EXPECT_TRUE(lab.awaitReport([&](const events::EventRecord& report) {
+        const auto* notice = std::get_if<events::SessionNotice>(&report.event);
         return notice && notice->text.find("join at " + address) != std::string::npos;
     }));
 }
@@ -57,8 +57,8 @@ TEST(LiveLabEngine, AllNodesViewpointReportsObserverIds) {
     ASSERT_EQ(lab.error, "");
     ASSERT_TRUE(lab.awaitConverged(3));
     ASSERT_TRUE(lab.apply(sim::Kill{3}).ok);
-    for (const observe::ObserverId observer : {1u, 2u}) {
-        EXPECT_TRUE(lab.awaitReport([observer](const observe::EventRecord& report) {
+    for (const events::ObserverId observer : {1u, 2u}) {
+        EXPECT_TRUE(lab.awaitReport([observer](const events::EventRecord& report) {
             const auto* died = LabHarness::find<swim::Died>(report);
             return died && report.observer == observer && died->member.name() == "n-0003";
         }));
@@ -71,12 +71,12 @@ TEST(LiveLabEngine, SingleViewpointIsObserverZero) {
     ASSERT_TRUE(lab.awaitConverged(3));
     ASSERT_TRUE(lab.control(SetViewpoint{2}).ok);
     ASSERT_TRUE(lab.apply(sim::Kill{3}).ok);
-    EXPECT_TRUE(lab.awaitReport([](const observe::EventRecord& report) {
+    EXPECT_TRUE(lab.awaitReport([](const events::EventRecord& report) {
         const auto* died = LabHarness::find<swim::Died>(report);
         return died && report.observer == 0 && died->member.name() == "n-0003";
     }));
-    EXPECT_TRUE(lab.awaitReport([](const observe::EventRecord& report) {
-        return std::holds_alternative<observe::NodeMetrics>(report.event);
+    EXPECT_TRUE(lab.awaitReport([](const events::EventRecord& report) {
+        return std::holds_alternative<events::NodeMetrics>(report.event);
     }));
 }
 

@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "tests/engine/session/lab/live_lab_watched.h"
+#include "tests/engine/session/lab/live_lab_harness.h"
 
 namespace swimscope::session {
 namespace {

@@ -3,7 +3,7 @@
 #include <asio/io_context.hpp>
 #include <gtest/gtest.h>
 
-#include "engine/swim/member_table.h"
+#include "engine/swim/membership/member_table.h"
 
 namespace swimscope::session {
 namespace {
@@ -28,7 +28,7 @@ protected:
         return config;
     }
     LiveHost::OnEvent countEvents(std::size_t& events) {
-        return [&events](base::Instant, dialect::AppNode::AnyEvent) { ++events; };
+        return [&events](base::Instant, apps::AppNode::AnyEvent) { ++events; };
     }
     template <typename Done>
     bool runUntil(Done done) {

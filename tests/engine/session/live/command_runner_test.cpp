@@ -2,9 +2,9 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/dialect/member_role.h"
-#include "engine/dialect/tags.h"
-#include "tests/engine/session/live/watching.h"
+#include "engine/apps/member_role.h"
+#include "engine/apps/tags.h"
+#include "tests/engine/session/live/session_harness.h"
 
 namespace swimscope::session {
 namespace {
@@ -18,7 +18,7 @@ TEST_F(Commands, MembersReportsListingThenResult) {
     const swim::CommandResult result = session.execute(MembersCommand{});
     EXPECT_TRUE(result.ok);
     EXPECT_EQ(result.text, "1 member: 1 alive");
-    const auto* listing = session.awaitEvent<observe::MemberListing>();
+    const auto* listing = session.awaitEvent<events::MemberListing>();
     ASSERT_TRUE(listing);
     EXPECT_EQ(listing->id, result.id);
     EXPECT_FALSE(listing->resync);
@@ -38,15 +38,15 @@ TEST_F(Commands, HealthReportsScore) {
 
 TEST_F(Commands, HealthReportsAllCounters) {
     const swim::CommandResult result = session.execute(HealthCommand{});
-    const auto* metrics = session.awaitEvent<observe::NodeMetrics>(
-        [&](const observe::NodeMetrics& t) { return t.id == result.id; });
+    const auto* metrics = session.awaitEvent<events::NodeMetrics>(
+        [&](const events::NodeMetrics& t) { return t.id == result.id; });
     ASSERT_TRUE(metrics);
     EXPECT_EQ(metrics->members[0], 1u);
     EXPECT_EQ(metrics->counters->aliveApplied, 1u);
 }
 
 TEST_F(Commands, PingsExplicitAddress) {
-    const auto* started = session.awaitEvent<observe::SessionStarted>();
+    const auto* started = session.awaitEvent<events::SessionStarted>();
     ASSERT_TRUE(started);
     EXPECT_TRUE(session.execute(PingCommand{"solo", started->address.toString()}).ok);
     EXPECT_FALSE(session.execute(PingCommand{"other", started->address.toString()}).ok);
@@ -87,7 +87,7 @@ struct SerfCommands : testing::Test {
     }
     LiveSettings agentSettings() {
         LiveSettings settings = serf("agent");
-        settings.tags = {{std::string(dialect::kSwimscopeTag), ""}};
+        settings.tags = {{std::string(apps::kSwimscopeTag), ""}};
         settings.allowServerTags = true;
         settings.seeds = {addressOf(session)};
         return settings;
@@ -120,21 +120,21 @@ TEST_F(SerfCommands, UserEventReportsRecipientCount) {
         session.execute(UserEventCommand{"deploy", base::toBytes("v1"), true});
     EXPECT_TRUE(result.ok);
     EXPECT_EQ(result.coverage, (swim::BroadcastCoverage{1, 1}));
-    const auto* received = agent.awaitEvent<dialect::UserEvent>();
+    const auto* received = agent.awaitEvent<apps::UserEvent>();
     ASSERT_TRUE(received);
     EXPECT_EQ(received->name, "deploy");
     EXPECT_TRUE(received->coalesce);
 }
 
 TEST_F(SerfCommands, UserEventsFollowTheApplicationOfThePeer) {
-    const auto announce = [this](dialect::Tags tags) {
+    const auto announce = [this](apps::Tags tags) {
         session.clearEvents();
-        ASSERT_TRUE(agent.execute(SetMetaCommand{dialect::encodeTagMap(tags)}).ok);
+        ASSERT_TRUE(agent.execute(SetMetaCommand{apps::encodeTagMap(tags)}).ok);
         ASSERT_TRUE(session.awaitNode<swim::Updated>("agent"));
     };
     announce({{"role", "node"}, {"dc", "dc1"}});
     EXPECT_TRUE(session.execute(UserEventCommand{"deploy", base::toBytes("v1")}).ok);
-    const auto* received = agent.awaitEvent<dialect::UserEvent>();
+    const auto* received = agent.awaitEvent<apps::UserEvent>();
     ASSERT_TRUE(received);
     EXPECT_TRUE(received->consul);
     EXPECT_EQ(received->name, "deploy");
@@ -152,9 +152,9 @@ TEST_F(Commands, MetadataAndTagsAreAnnounced) {
     EXPECT_TRUE(session.execute(SetTagsCommand{{{"a", ""}}}).ok);
     session.clearEvents();
     session.execute(MembersCommand{});
-    const auto* listing = session.awaitEvent<observe::MemberListing>();
+    const auto* listing = session.awaitEvent<events::MemberListing>();
     ASSERT_TRUE(listing);
-    const dialect::Tags tags = dialect::readTags(listing->members[0].identity->meta());
+    const apps::Tags tags = apps::readTags(listing->members[0].identity->meta());
     EXPECT_EQ(tags.count("a"), 0u);
     EXPECT_EQ(tags.at("b"), "2");
     EXPECT_EQ(tags.count("swimscope"), 1u);
@@ -176,7 +176,7 @@ TEST_F(Commands, KeysAreCountedButNotPrinted) {
 }
 
 TEST_F(Commands, BroadcastLimitMatchesReportedLimit) {
-    const auto* started = session.awaitEvent<observe::SessionStarted>();
+    const auto* started = session.awaitEvent<events::SessionStarted>();
     ASSERT_TRUE(started);
     const swim::PayloadLimits limits = started->payloadLimits.envelope;
     EXPECT_GT(limits.reliable, limits.datagram);

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "tests/engine/session/live/watching.h"
+#include "tests/engine/session/live/session_harness.h"
 
 namespace swimscope::session {
 namespace {
@@ -19,12 +19,12 @@ TEST(DemoCluster, StartsNodesThatLocalNodeJoins) {
     ASSERT_EQ(session.error, "");
     for (const char* name : {"demo-1", "demo-2", "demo-3"}) {
         EXPECT_TRUE(session.awaitNode<swim::Joined>(name)) << name;
-        EXPECT_TRUE(session.awaitEvent<observe::DemoNode>(
-            [&](const observe::DemoNode& node) { return node.name == name && node.running; }));
+        EXPECT_TRUE(session.awaitEvent<events::DemoNode>(
+            [&](const events::DemoNode& node) { return node.name == name && node.running; }));
     }
     const auto* joined = session.awaitEvent<swim::Joined>(
         [](const swim::Joined& event) { return event.member.name() == "demo-1"; });
-    EXPECT_TRUE(dialect::readTags(joined->member.identity->meta()).contains("zone"));
+    EXPECT_TRUE(apps::readTags(joined->member.identity->meta()).contains("zone"));
 }
 
 TEST(DemoCluster, KilledNodeIsDetectedAndRestartsAtSameAddress) {
@@ -50,7 +50,7 @@ TEST(DemoCluster, KilledNodeIsDetectedAndRestartsAtSameAddress) {
 
 TEST(DemoCluster, AcceptsExternalNodes) {
     SessionHarness session(demoSettings(2));
-    const auto* started = session.awaitEvent<observe::SessionStarted>();
+    const auto* started = session.awaitEvent<events::SessionStarted>();
     ASSERT_TRUE(started);
     LiveSettings outsider = memberSettings("outsider");
     outsider.seeds = {started->address.toString()};
@@ -61,8 +61,8 @@ TEST(DemoCluster, AcceptsExternalNodes) {
 
 TEST(DemoCluster, StartsWithoutMergeFinding) {
     SessionHarness session(demoSettings(12));
-    const auto* whole = session.awaitEvent<observe::StatusUpdated>(
-        [](const observe::StatusUpdated& event) { return event.status->counts.alive == 13; });
+    const auto* whole = session.awaitEvent<events::StatusUpdated>(
+        [](const events::StatusUpdated& event) { return event.status->counts.alive == 13; });
     ASSERT_TRUE(whole);
     for (const diagnosis::Finding& finding : whole->status->findings) {
         EXPECT_NE(finding.cause, diagnosis::CauseCode::Merged) << finding.text.english();

@@ -6,7 +6,7 @@ namespace swimscope::session {
 namespace {
 
 using namespace std::chrono_literals;
-using Kind = observe::ConnectionState::Kind;
+using Kind = events::ConnectionState::Kind;
 
 struct JoinStateTrackerTest : testing::Test {
     Kind after(base::Duration duration) {

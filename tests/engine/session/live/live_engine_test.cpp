@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "tests/engine/session/live/watching.h"
+#include "tests/engine/session/live/session_harness.h"
 
 namespace swimscope::session {
 namespace {
@@ -10,19 +10,19 @@ namespace {
 struct LiveEngineTest : testing::Test {
     LiveEngineTest()
         : engine(loop, *checkSettings(memberSettings("solo")),
-                 [this](observe::EventRecord report) { reports.push_back(std::move(report)); }) {}
+                 [this](events::EventRecord report) { reports.push_back(std::move(report)); }) {}
 
     template <typename Event>
     std::size_t count() const {
         std::size_t found = 0;
-        for (const observe::EventRecord& report : reports) {
+        for (const events::EventRecord& report : reports) {
             found += SessionHarness::find<Event>(report) ? 1 : 0;
         }
         return found;
     }
 
     net::Loop loop;
-    std::vector<observe::EventRecord> reports;
+    std::vector<events::EventRecord> reports;
     LiveEngine engine;
 };
 
@@ -30,7 +30,7 @@ TEST_F(LiveEngineTest, ReportsStartedFirstAndOwnJoinOnce) {
     ASSERT_TRUE(engine.bind());
     engine.start();
     ASSERT_FALSE(reports.empty());
-    EXPECT_TRUE(SessionHarness::find<observe::SessionStarted>(reports[0]));
+    EXPECT_TRUE(SessionHarness::find<events::SessionStarted>(reports[0]));
     EXPECT_EQ(count<swim::Joined>(), 1u);
     EXPECT_EQ(engine.memberListing().members.size(), 1u);
 }
@@ -47,34 +47,35 @@ TEST_F(LiveEngineTest, FinishLeavesOnceAndHidesInternalResult) {
     });
     loop.run();
     EXPECT_EQ(done, 1);
-    EXPECT_EQ(count<observe::SessionEnded>(), 1u);
+    EXPECT_EQ(count<events::SessionEnded>(), 1u);
     EXPECT_EQ(count<swim::CommandResult>(), 0u);
 }
 
 TEST(ObservingEngine, ReportsTrafficAndMemberViews) {
     SessionHarness stopped(memberSettings("gone"));
     SessionHarness survivor(memberSettings("stays"));
-    const auto* up = survivor.awaitEvent<observe::SessionStarted>();
-    const auto* other = stopped.awaitEvent<observe::SessionStarted>();
+    const auto* up = survivor.awaitEvent<events::SessionStarted>();
+    const auto* other = stopped.awaitEvent<events::SessionStarted>();
     ASSERT_TRUE(up && other);
     EXPECT_TRUE(survivor.execute(JoinCommand{{other->address.toString()}}).ok);
     ASSERT_TRUE(stopped.awaitNode<swim::Joined>("stays"));
     SessionHarness observer(observerSettings(up->address.toString()));
-    EXPECT_TRUE(observer.awaitEvent<observe::PollerMetrics>([](const observe::PollerMetrics& cost) {
+    EXPECT_TRUE(observer.awaitEvent<events::PollerMetrics>([](const events::PollerMetrics& cost) {
         return cost.fetches > 0 && cost.bytesReceived > 0;
     }));
-    EXPECT_TRUE(observer.awaitEvent<watch::FetchSucceeded>([](const watch::FetchSucceeded& answer) {
-        return answer.view->observer == "gone" && answer.view->rows.size() == 2;
-    }));
+    EXPECT_TRUE(
+        observer.awaitEvent<poller::FetchSucceeded>([](const poller::FetchSucceeded& answer) {
+            return answer.view->observer == "gone" && answer.view->rows.size() == 2;
+        }));
 }
 
 TEST(ObservingEngine, FailsWhenBindAddressIsInUse) {
     SessionHarness holder(memberSettings("holder"));
-    const auto* up = holder.awaitEvent<observe::SessionStarted>();
+    const auto* up = holder.awaitEvent<events::SessionStarted>();
     ASSERT_TRUE(up);
     LiveSettings settings = observerSettings(up->address.toString());
     settings.bind = up->address.toString();
-    settings.mode = observe::AccessMode::Observe;
+    settings.mode = events::AccessMode::Observe;
     SessionHarness refused(settings);
     EXPECT_NE(refused.error.find("in use"), std::string::npos);
 }

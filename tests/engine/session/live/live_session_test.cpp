@@ -1,24 +1,24 @@
 // The contact level changes while the session runs, and the session keeps its contact by itself.
 #include <gtest/gtest.h>
 
-#include "engine/dialect/dialect.h"
+#include "engine/apps/app_protocol.h"
 #include "engine/session/settings.h"
-#include "tests/engine/session/live/watching.h"
+#include "tests/engine/session/live/session_harness.h"
 
 namespace swimscope::session {
 namespace {
 
-using Kind = observe::ConnectionState::Kind;
+using Kind = events::ConnectionState::Kind;
 
 bool awaitState(SessionHarness& session, Kind kind) {
-    return session.awaitEvent<observe::ConnectionState>(
-               [kind](const observe::ConnectionState& state) { return state.kind == kind; }) !=
+    return session.awaitEvent<events::ConnectionState>(
+               [kind](const events::ConnectionState& state) { return state.kind == kind; }) !=
            nullptr;
 }
 
 bool awaitCurrentState(SessionHarness& session, Kind kind) {
-    return session.awaitLast<observe::ConnectionState>(
-        [kind](const observe::ConnectionState& state) { return state.kind == kind; });
+    return session.awaitLast<events::ConnectionState>(
+        [kind](const events::ConnectionState& state) { return state.kind == kind; });
 }
 
 LiveSettings observingSettings(SessionHarness& at) {
@@ -32,7 +32,7 @@ TEST(LiveSession, JoinsAndLeavesWhilePolling) {
     SessionHarness host(memberSettings("host"));
     SessionHarness joiner(observingSettings(host));
     ASSERT_TRUE(awaitState(joiner, Kind::Observing));
-    ASSERT_TRUE(joiner.awaitEvent<watch::FetchSucceeded>());
+    ASSERT_TRUE(joiner.awaitEvent<poller::FetchSucceeded>());
     EXPECT_TRUE(joiner.execute(SetModeCommand{AccessMode::Join}).ok);
     EXPECT_TRUE(host.awaitNode<swim::Joined>("guest"));
     EXPECT_TRUE(awaitState(joiner, Kind::Joined));
@@ -42,7 +42,7 @@ TEST(LiveSession, JoinsAndLeavesWhilePolling) {
     EXPECT_TRUE(host.awaitNode<swim::Left>("guest"));
     EXPECT_TRUE(awaitState(joiner, Kind::Observing));
     // What was learnt is still known, and reading goes on.
-    EXPECT_TRUE(joiner.awaitEvent<watch::FetchSucceeded>());
+    EXPECT_TRUE(joiner.awaitEvent<poller::FetchSucceeded>());
     EXPECT_FALSE(joiner.execute(SendCommand{"host", base::toBytes("hello")}).ok);
 }
 
@@ -66,21 +66,20 @@ TEST(LiveSession, IsAliveAtNewAddressAfterRejoin) {
     ASSERT_TRUE(joiner.execute(SetModeCommand{AccessMode::Join}).ok);
     ASSERT_TRUE(awaitState(joiner, Kind::Joined));
     ASSERT_TRUE(joiner.execute(SetModeCommand{AccessMode::ObserveTcp}).ok);
-    ASSERT_TRUE(joiner.awaitEvent<observe::StatusUpdated>([](const observe::StatusUpdated& now) {
+    ASSERT_TRUE(joiner.awaitEvent<events::StatusUpdated>([](const events::StatusUpdated& now) {
         const diagnosis::MemberStatus* self = now.status->find("guest");
         return self && self->verdict() == diagnosis::Verdict::Left;
     }));
     joiner.clearEvents();
     ASSERT_TRUE(joiner.execute(SetModeCommand{AccessMode::Join}).ok);
-    const observe::SessionStarted* started = nullptr;
-    const observe::EventRecord* first =
-        joiner.await([&started](const observe::EventRecord& report) {
-            const auto* found = SessionHarness::find<observe::SessionStarted>(report);
-            started = found ? found : started;
-            return started && SessionHarness::find<observe::StatusUpdated>(report);
-        });
+    const events::SessionStarted* started = nullptr;
+    const events::EventRecord* first = joiner.await([&started](const events::EventRecord& report) {
+        const auto* found = SessionHarness::find<events::SessionStarted>(report);
+        started = found ? found : started;
+        return started && SessionHarness::find<events::StatusUpdated>(report);
+    });
     ASSERT_TRUE(first);
-    const auto* self = SessionHarness::find<observe::StatusUpdated>(*first)->status->find("guest");
+    const auto* self = SessionHarness::find<events::StatusUpdated>(*first)->status->find("guest");
     ASSERT_TRUE(self);
     EXPECT_EQ(self->verdict(), diagnosis::Verdict::Alive);
     EXPECT_EQ(self->address(), started->address);
@@ -94,10 +93,10 @@ TEST(LiveSession, LastModeRequestedDuringLeaveWins) {
     joiner.clearEvents();
     joiner.submit(SetModeCommand{AccessMode::ObserveTcp});
     EXPECT_TRUE(joiner.execute(SetModeCommand{AccessMode::Observe}).ok);
-    const auto reads = [](const observe::ConnectionState& state) {
+    const auto reads = [](const events::ConnectionState& state) {
         return state.kind == Kind::Observing && state.mode == AccessMode::Observe;
     };
-    EXPECT_TRUE(joiner.awaitEvent<observe::ConnectionState>(reads));
+    EXPECT_TRUE(joiner.awaitEvent<events::ConnectionState>(reads));
     ASSERT_TRUE(joiner.execute(SetModeCommand{AccessMode::Join}).ok);
     ASSERT_TRUE(awaitState(joiner, Kind::Joined));
     host.clearEvents();
@@ -128,15 +127,14 @@ TEST(LiveSession, DoesNotJoinUnderTakenName) {
     LiveSettings settings = memberSettings("twin");
     settings.seeds = {addressOf(twin)};
     SessionHarness another(settings);
-    EXPECT_TRUE(
-        another.awaitEvent<observe::SessionNotice>([&](const observe::SessionNotice& notice) {
-            return notice.text == "We have not joined, and only read: the name twin is taken by " +
-                                      addressOf(twin) + ": join under another name.";
-        }));
+    EXPECT_TRUE(another.awaitEvent<events::SessionNotice>([&](const events::SessionNotice& notice) {
+        return notice.text == "We have not joined, and only read: the name twin is taken by " +
+                                  addressOf(twin) + ": join under another name.";
+    }));
     EXPECT_TRUE(awaitState(another, Kind::Observing));
     const std::string holder = addressOf(twin);
     ASSERT_TRUE(
-        another.awaitLast<observe::StatusUpdated>([&holder](const observe::StatusUpdated& now) {
+        another.awaitLast<events::StatusUpdated>([&holder](const events::StatusUpdated& now) {
             const diagnosis::MemberStatus* entry = now.status->find("twin");
             return entry && entry->verdict() == diagnosis::Verdict::Alive &&
                    !entry->nodeVerdict().indirect && entry->address().toString() == holder;
@@ -170,7 +168,7 @@ TEST(LiveSession, AnnouncesTagsOnEveryJoin) {
     host.clearEvents();
     ASSERT_TRUE(joiner.execute(SetModeCommand{AccessMode::Join}).ok);
     EXPECT_TRUE(host.awaitEvent<swim::Joined>([](const swim::Joined& event) {
-        return dialect::readTags(event.member.identity->meta()).contains("role");
+        return apps::readTags(event.member.identity->meta()).contains("role");
     }));
 }
 
@@ -196,16 +194,16 @@ TEST(LiveSession, DoesNotJoinSeedWithSameName) {
 }
 
 TEST(LiveSession, WarnsAboutTheConsulClientRole) {
-    const auto isWarning = [](const observe::SessionNotice& notice) {
+    const auto isWarning = [](const events::SessionNotice& notice) {
         return notice.text.find("serfHealth") != std::string::npos;
     };
     LiveSettings settings = memberSettings("tagged");
     settings.tags = {{"role", "node"}};
     SessionHarness tagged(settings);
-    ASSERT_TRUE(tagged.awaitEvent<observe::SessionNotice>(isWarning));
+    ASSERT_TRUE(tagged.awaitEvent<events::SessionNotice>(isWarning));
     tagged.clearEvents();
     ASSERT_TRUE(tagged.execute(SetTagsCommand{{{"role", "node"}}}).ok);
-    EXPECT_TRUE(tagged.awaitEvent<observe::SessionNotice>(isWarning));
+    EXPECT_TRUE(tagged.awaitEvent<events::SessionNotice>(isWarning));
 
     settings.app = "plain";
     EXPECT_FALSE(catalogWarning(settings));
@@ -219,8 +217,8 @@ TEST(LiveSession, DetectsApplicationOfCluster) {
     LiveSettings settings = memberSettings("guest");
     settings.seeds = {addressOf(agent)};
     SessionHarness joiner(settings);
-    EXPECT_TRUE(joiner.awaitEvent<observe::SessionStarted>(
-        [](const observe::SessionStarted& started) { return started.app == "serf"; }));
+    EXPECT_TRUE(joiner.awaitEvent<events::SessionStarted>(
+        [](const events::SessionStarted& started) { return started.app == "serf"; }));
     EXPECT_TRUE(agent.awaitNode<swim::Joined>("guest"));
 }
 

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/dialect/serf_state_codec.h"
+#include "engine/apps/serf/serf_state_codec.h"
 #include "engine/session/limits.h"
 #include "tests/support/view_builder.h"
 
@@ -11,16 +11,16 @@ namespace {
 
 struct NameCheckTest : testing::Test {
     /// Adds a Serf state that lists "db" to a member list.
-    static watch::MemberView withSerfState(const watch::MemberViewRef& members) {
-        dialect::SerfPushPull state;
+    static poller::MemberView withSerfState(const poller::MemberViewRef& members) {
+        apps::SerfPushPull state;
         state.statusLTimes = {{"agent", 1}, {"db", 2}};
         state.queryLTime = 7;
-        watch::MemberView view = *members;
-        view.userState = dialect::encode(state);
+        poller::MemberView view = *members;
+        view.userState = apps::encode(state);
         return view;
     }
 
-    const watch::MemberView reaped =
+    const poller::MemberView reaped =
         withSerfState(test::ViewBuilder("agent").alive("agent").build());
     const base::Endpoint owner = test::addressForName("db");
     const base::Instant now{};

@@ -20,7 +20,7 @@ ClusterOptions trafficOptions(std::size_t nodes) {
 /// Counts what it hears.
 class CountingListener : public RunListener {
 public:
-    void onEvent(const observe::EventRecord& report) override {
+    void onEvent(const events::EventRecord& report) override {
         ++reports;
         last = report;
     }
@@ -32,7 +32,7 @@ public:
     int lostCount = 0;
     int arrivals = 0;
     std::vector<MessageKind> kinds;
-    observe::EventRecord last;
+    events::EventRecord last;
 };
 
 TEST(ClusterTraffic, ListenersReceiveEventsAndMessages) {

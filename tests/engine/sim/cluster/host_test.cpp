@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/sim/cluster/network.h"
 #include "engine/sim/limits.h"
+#include "engine/sim/network/network.h"
 
 namespace swimscope::sim {
 namespace {

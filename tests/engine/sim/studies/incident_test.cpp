@@ -2,10 +2,10 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/poller/poller.h"
 #include "engine/sim/studies/diagnosis_study.h"
-#include "engine/sim/studies/incident_truth.h"
+#include "engine/sim/studies/incident_oracle.h"
 #include "engine/sim/studies/scenario.h"
-#include "engine/watch/watcher.h"
 
 namespace swimscope::sim {
 namespace {
@@ -111,7 +111,7 @@ TEST(Scenario, EachRunsAtMinimumClusterSize) {
         if (scenario.setUp != nullptr) {
             scenario.setUp(env);
         }
-        watch::Poller poller({}, {}, 1);
+        poller::Poller poller({}, {}, 1);
         env.cluster().attach(poller, {base::IpAddress::v4(192, 0, 2, 1), kSimPort});
         env.cluster().runFor(20s);
         scenario.inject(env);

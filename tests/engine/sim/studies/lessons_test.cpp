@@ -8,7 +8,7 @@
 
 #include "engine/sim/script/script.h"
 #include "engine/sim/timeline/execution.h"
-#include "engine/sim/timeline/spread_formula.h"
+#include "engine/sim/tracking/spread_formula.h"
 
 // What every lesson must be for people: that it can be read while it plays, that what it says is
 // so, and that its task can be done. The program itself plays them as well (sim.demo.NAME).

@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "engine/diagnosis/likelihood.h"
+#include "engine/diagnosis/rules/likelihood.h"
 #include "engine/sim/studies/diagnosis_study.h"
 
 namespace swimscope::sim {

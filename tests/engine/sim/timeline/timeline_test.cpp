@@ -117,7 +117,7 @@ TEST(Timeline, CanceledSeekKeepsPosition) {
 TEST(Timeline, SeekingEmitsNoEvents) {
     Timeline timeline(parseLabScript());
     std::size_t eventCount = 0;
-    timeline.setEventHandler([&eventCount](const observe::EventRecord&) { ++eventCount; });
+    timeline.setEventHandler([&eventCount](const events::EventRecord&) { ++eventCount; });
     seek(timeline, atSecond(10));
     seek(timeline, atSecond(2));
     EXPECT_EQ(eventCount, 0u);

@@ -34,7 +34,7 @@ public:
     void onMessageArrived(const MessageView& view) override {
         arrivals[view.serial] = m_cluster.now();
     }
-    void onEvent(const observe::EventRecord& report) override {
+    void onEvent(const events::EventRecord& report) override {
         const auto* event = std::get_if<swim::Event>(&report.event);
         const auto* died = event ? std::get_if<swim::Died>(event) : nullptr;
         if (died && died->member.name() == m_cluster.host(3).name()) {

@@ -11,11 +11,11 @@
 #include <QtTest>
 
 #include "gui/lab/lessons/prediction_panel.h"
-#include "gui/models/lab_model.h"
-#include "gui/views/style_sheet.h"
-#include "gui/views/zoom.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/style/style_sheet.h"
+#include "gui/widgets/style/zoom.h"
+#include "tests/gui/support/images.h"
 #include "tests/gui/support/lesson_frames.h"
-#include "tests/gui/support/pictures.h"
 #include "tests/gui/support/test_program.h"
 
 namespace {

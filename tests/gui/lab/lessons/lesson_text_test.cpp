@@ -3,7 +3,7 @@
 #include <QLocale>
 #include <QtTest>
 
-#include "gui/models/lab_model.h"
+#include "gui/models/lab/lab_model.h"
 #include "tests/gui/support/lesson_frames.h"
 #include "tests/gui/support/test_program.h"
 

@@ -5,8 +5,8 @@
 #include <QtTest>
 
 #include "gui/lab/map/lab_map.h"
+#include "tests/gui/support/images.h"
 #include "tests/gui/support/lab_frames.h"
-#include "tests/gui/support/pictures.h"
 #include "tests/gui/support/test_program.h"
 
 namespace {

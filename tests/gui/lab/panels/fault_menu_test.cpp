@@ -6,7 +6,7 @@
 #include <QtTest>
 
 #include "engine/sim/cluster/needs_simulation.h"
-#include "gui/models/lab_model.h"
+#include "gui/models/lab/lab_model.h"
 #include "tests/gui/support/lab_frames.h"
 #include "tests/gui/support/test_program.h"
 

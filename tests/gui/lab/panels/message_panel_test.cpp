@@ -6,9 +6,9 @@
 #include <QToolButton>
 #include <QtTest>
 
-#include "gui/models/lab_model.h"
+#include "gui/models/lab/lab_model.h"
+#include "tests/gui/support/images.h"
 #include "tests/gui/support/lab_frames.h"
-#include "tests/gui/support/pictures.h"
 #include "tests/gui/support/test_program.h"
 
 namespace {

@@ -4,8 +4,8 @@
 #include <QSet>
 #include <QtTest>
 
-#include "gui/views/theme.h"
-#include "tests/gui/support/pictures.h"
+#include "gui/widgets/style/theme.h"
+#include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
 
 namespace {

@@ -7,10 +7,10 @@
 #include <QtTest>
 
 #include "gui/lab/runs/run_chart.h"
-#include "gui/models/lab_model.h"
+#include "gui/models/lab/lab_model.h"
+#include "tests/gui/support/images.h"
 #include "tests/gui/support/lab_disseminations.h"
 #include "tests/gui/support/lab_frames.h"
-#include "tests/gui/support/pictures.h"
 #include "tests/gui/support/test_program.h"
 
 namespace {

@@ -4,9 +4,9 @@
 #include <QtTest>
 
 #include "gui/lab/space_time/space_time_chart.h"
-#include "gui/models/lab_model.h"
+#include "gui/models/lab/lab_model.h"
+#include "tests/gui/support/images.h"
 #include "tests/gui/support/lab_frames.h"
-#include "tests/gui/support/pictures.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/traces.h"
 

@@ -4,8 +4,8 @@
 #include <QToolButton>
 #include <QtTest>
 
+#include "tests/gui/support/images.h"
 #include "tests/gui/support/lab_frames.h"
-#include "tests/gui/support/pictures.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/traces.h"
 

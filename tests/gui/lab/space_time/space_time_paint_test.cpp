@@ -2,9 +2,9 @@
 
 #include <QtTest>
 
-#include "gui/views/theme.h"
+#include "gui/widgets/style/theme.h"
+#include "tests/gui/support/images.h"
 #include "tests/gui/support/lab_frames.h"
-#include "tests/gui/support/pictures.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/traces.h"
 

@@ -4,7 +4,7 @@
 #include <QtTest>
 
 #include "gui/lab/timeline/time_slider.h"
-#include "gui/models/lab_model.h"
+#include "gui/models/lab/lab_model.h"
 #include "tests/gui/support/lab_frames.h"
 #include "tests/gui/support/test_program.h"
 

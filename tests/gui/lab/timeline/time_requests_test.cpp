@@ -3,7 +3,7 @@
 #include <QSignalSpy>
 #include <QtTest>
 
-#include "gui/models/lab_model.h"
+#include "gui/models/lab/lab_model.h"
 #include "tests/gui/support/lab_frames.h"
 #include "tests/gui/support/test_program.h"
 

@@ -5,10 +5,10 @@
 #include <QToolTip>
 #include <QtTest>
 
-#include "gui/models/lab_model.h"
-#include "gui/views/theme.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/style/theme.h"
+#include "tests/gui/support/images.h"
 #include "tests/gui/support/lab_frames.h"
-#include "tests/gui/support/pictures.h"
 #include "tests/gui/support/test_program.h"
 
 namespace {

@@ -1,0 +1,80 @@
+#include "engine/apps/consul/consul_event.h"
+
+#include "engine/apps/serf/msgpack.h"
+
+namespace swimscope::apps {
+
+namespace {
+
+constexpr std::string_view kConsulEventPrefix = "consul:event:";
+constexpr std::uint64_t kConsulEventVersion = 1;
+
+}  // namespace
+
+std::string ConsulEventFields::formatFilters() const {
+    std::string text;
+    const auto append = [&text](const char* option, const std::string& filter) {
+        if (!filter.empty()) {
+            text.append(text.empty() ? "" : " ").append(option).append(filter);
+        }
+    };
+    append("-node=", nodeFilter);
+    append("-service=", serviceFilter);
+    append("-tag=", tagFilter);
+    return text;
+}
+
+std::string makeConsulEventId(base::Random& random) {
+    base::Bytes bytes(16);
+    random.fill(bytes);
+    std::string id = base::toHex(bytes);
+    for (const std::size_t position : {20U, 16U, 12U, 8U}) {
+        id.insert(position, 1, '-');
+    }
+    return id;
+}
+
+SerfSlotEvent encodeConsulEvent(std::string_view id, std::string_view name,
+                                base::BytesView payload) {
+    SerfSlotEvent event{std::string(kConsulEventPrefix).append(name), {}};
+    Packer packer(event.payload);
+    packer.map(payload.empty() ? 3 : 4);
+    packer.text("ID");
+    packer.text(id);
+    packer.text("n");
+    packer.text(name);
+    if (!payload.empty()) {
+        packer.text("p");
+        packer.bytes(payload);
+    }
+    packer.text("v");
+    packer.number(kConsulEventVersion);
+    return event;
+}
+
+UserEvent decodeConsulEvent(UserEvent event) {
+    if (!event.name.starts_with(kConsulEventPrefix)) {
+        return event;
+    }
+    ConsulEventFields fields;
+    std::string name;
+    base::Bytes payload;
+    Unpacker reader(event.payload);
+    const bool valid = reader.map([&](std::string_view key) {
+        return key == "ID"   ? reader.read(fields.id)
+               : key == "n"  ? reader.read(name)
+               : key == "p"  ? reader.read(payload)
+               : key == "nf" ? reader.read(fields.nodeFilter)
+               : key == "sf" ? reader.read(fields.serviceFilter)
+               : key == "tf" ? reader.read(fields.tagFilter)
+                             : reader.skip();
+    });
+    if (valid && !name.empty()) {
+        event.name = std::move(name);
+        event.payload = std::move(payload);
+        event.consul = std::make_shared<const ConsulEventFields>(std::move(fields));
+    }
+    return event;
+}
+
+}  // namespace swimscope::apps

@@ -1,0 +1,79 @@
+#include "engine/apps/dskit/dskit.h"
+
+#include <array>
+#include <utility>
+
+#include "dskit.pb.h"
+#include "engine/apps/protobuf_parse.h"
+#include "engine/base/snappy.h"
+
+namespace swimscope::apps {
+
+namespace {
+
+/// The next pair, cut off the front of a state.
+std::optional<DskitPair> takePair(base::BytesView& state) {
+    constexpr std::size_t kLength = 4;
+    if (state.size() < kLength) {
+        return std::nullopt;
+    }
+    const std::size_t length = std::size_t{state[0]} << 24 | std::size_t{state[1]} << 16 |
+                               std::size_t{state[2]} << 8 | std::size_t{state[3]};
+    dskit::PairPb pb;
+    if (length > state.size() - kLength || !parse(pb, state.subspan(kLength, length)) ||
+        pb.key().empty() || pb.codec().empty()) {
+        return std::nullopt;
+    }
+    state = state.subspan(kLength + length);
+    return DskitPair{pb.key(), base::toBytes(std::string_view(pb.value())), pb.codec(),
+                     pb.deleted()};
+}
+
+std::string stateName(int state) {
+    constexpr std::array<const char*, 5> kStates = {"ACTIVE", "LEAVING", "PENDING", "JOINING",
+                                                    "LEFT"};
+    return state >= 0 && state < static_cast<int>(kStates.size())
+               ? kStates[static_cast<std::size_t>(state)]
+               : "?";
+}
+
+}  // namespace
+
+std::vector<DskitPair> decodeDskitState(base::BytesView bytes) {
+    std::vector<DskitPair> pairs;
+    while (pairs.size() < kMaxDskitPairs) {
+        auto pair = takePair(bytes);
+        if (!pair) {
+            break;
+        }
+        pairs.push_back(*std::move(pair));
+    }
+    return pairs;
+}
+
+/// A ring is a map and nothing else, so it is read entry by entry: an empty entry of two bytes
+/// would take fifty times as much in a message of all.
+std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::size_t limit) {
+    constexpr std::uint8_t kEntry = 0x0a;
+    const auto inflated = base::snappyDecompress(value, kMaxProtobuf);
+    if (!inflated) {
+        return std::nullopt;
+    }
+    std::vector<RingInstance> instances;
+    for (base::BytesView rest = *inflated; !rest.empty() && instances.size() < limit;) {
+        const bool isEntry = rest.front() == kEntry;
+        rest = rest.subspan(1);
+        const auto length = base::takeVarint(rest);
+        dskit::EntryPb pb;
+        if (!isEntry || !length || *length > rest.size() || !parse(pb, rest.first(*length))) {
+            return std::nullopt;
+        }
+        rest = rest.subspan(*length);
+        const dskit::InstancePb& from = pb.instance();
+        instances.push_back(
+            {pb.id(), from.address(), stateName(from.state()), from.zone(), from.read_only()});
+    }
+    return instances;
+}
+
+}  // namespace swimscope::apps

@@ -1,0 +1,53 @@
+#include "engine/apps/envelope/outgoing.h"
+
+#include <algorithm>
+
+namespace swimscope::apps {
+
+namespace {
+
+constexpr std::size_t kIdBytes = 8;
+
+/// Of a field with so many bytes in it: its number, its length, itself.
+std::size_t fieldSize(std::size_t bytes) {
+    std::size_t lengthBytes = 1;
+    for (std::size_t rest = bytes >> 7; rest > 0; rest >>= 7) {
+        ++lengthBytes;
+    }
+    return bytes == 0 ? 0 : 1 + lengthBytes + bytes;
+}
+
+}  // namespace
+
+apps::Envelope makeEnvelope(base::Random& random, const std::string& sender,
+                            base::BytesView payload, std::string_view contentType,
+                            std::chrono::system_clock::time_point wallClock) {
+    apps::Envelope envelope;
+    envelope.id.resize(kIdBytes);
+    random.fill(envelope.id);
+    envelope.sender = sender;
+    envelope.sentAt = wallClock;
+    envelope.contentType = contentType;
+    envelope.bytes = base::toBytes(payload);
+    return envelope;
+}
+
+std::size_t envelopeLimit(std::size_t capacity, const std::string& sender,
+                          std::string_view contentType, bool rebroadcast) {
+    apps::Envelope empty;
+    empty.id.assign(kIdBytes, 0xff);
+    empty.sender = sender;
+    // Every time from 2006 to 2112 takes as many bytes as this one.
+    empty.sentAt = std::chrono::system_clock::time_point(std::chrono::hours(24 * 365 * 60));
+    empty.contentType = contentType;
+    empty.rebroadcast = rebroadcast;
+    const std::size_t overhead = apps::encode(empty).size();
+    std::size_t payload = capacity > overhead ? capacity - overhead : 0;
+    // What the field costs shrinks at most by its own length bytes.
+    while (payload > 0 && overhead + fieldSize(payload) > capacity) {
+        --payload;
+    }
+    return payload;
+}
+
+}  // namespace swimscope::apps

@@ -1,0 +1,137 @@
+#include "engine/apps/member_role.h"
+
+#include <algorithm>
+
+#include "engine/apps/app_protocol.h"
+
+namespace swimscope::apps {
+
+namespace {
+
+std::string tag(const Tags& tags, const std::string& key) {
+    const auto found = tags.find(key);
+    return found == tags.end() ? "" : found->second;
+}
+
+/// What both of HashiCorp's agents say alike.
+MemberRole describeAgent(const char* product, const char* role, const Tags& tags) {
+    MemberRole member;
+    member.product = product;
+    member.role = role;
+    member.datacenter = tag(tags, "dc");
+    member.version = tag(tags, "build");
+    member.nodeId = tag(tags, "id");
+    member.expect = tag(tags, "expect");
+    return member;
+}
+
+MemberRole describeGeneric(const char* product, const Tags& tags, const std::string& version) {
+    MemberRole member;
+    member.product = product;
+    member.role = tag(tags, "role");
+    member.datacenter = tag(tags, "dc");
+    member.version = tag(tags, version);
+    return member;
+}
+
+/// Quotes `word` for a POSIX shell. Unprintable bytes need the $'...' syntax of bash and zsh.
+std::string shellQuote(std::string_view argument) {
+    constexpr std::string_view kPlain =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.:-@%+/";
+    if (!argument.empty() && argument.find_first_not_of(kPlain) == std::string_view::npos) {
+        return std::string(argument);
+    }
+    const bool printable = base::isPrintableUtf8(base::asBytes(argument)) &&
+                           argument.find_first_of("\t\r\n") == std::string_view::npos;
+    std::string text = printable ? "'" : "$'";
+    for (const char c : argument) {
+        if (c == '\'' || (c == '\\' && !printable)) {
+            text += printable ? "'\\''" : std::string("\\") + c;
+        } else if (printable || (c >= ' ' && c < 0x7f)) {
+            text += c;
+        } else {
+            const auto byte = static_cast<std::uint8_t>(c);
+            text += "\\x" + base::toHex({&byte, 1});
+        }
+    }
+    return text + "'";
+}
+
+/// Names that begin with "-" would be read as options.
+std::string appendArgument(std::string_view command, std::string_view argument) {
+    return std::string(command) + (argument.starts_with('-') ? " -- " : " ") + shellQuote(argument);
+}
+
+/// "db-1.dc1" is of "dc1".
+bool hasDatacenterSuffix(std::string_view name, std::string_view datacenter) {
+    return !datacenter.empty() && name.size() > datacenter.size() + 1 &&
+           name.ends_with(datacenter) && name[name.size() - datacenter.size() - 1] == '.';
+}
+
+}  // namespace
+
+MemberRole describeMember(base::BytesView meta) {
+    constexpr std::uint8_t kTagMap = 0xff;
+    if (isSwimscope(meta)) {
+        return describeGeneric("Swimscope", readTags(meta), std::string(kSwimscopeTag));
+    }
+    if (meta.empty() || meta[0] != kTagMap) {
+        return {};
+    }
+    const Tags tags = readTags(meta);
+    const std::string role = tag(tags, "role");
+    if ((role == "consul" || role == "node") && tags.count("dc") != 0) {
+        MemberRole member = describeAgent("Consul", role == "consul" ? "server" : "client", tags);
+        // Consul appends the revision that it was built from.
+        member.version = member.version.substr(0, member.version.find(':'));
+        member.segment = tag(tags, "segment");
+        member.partition = tag(tags, "ap");
+        return member;
+    }
+    if (role == "nomad" && tags.count("region") != 0) {
+        MemberRole member = describeAgent("Nomad", "server", tags);
+        member.region = tag(tags, "region");
+        return member;
+    }
+    return describeGeneric("Serf", tags, "version");
+}
+
+bool isSwimscope(base::BytesView meta) {
+    if (base::asText(meta).find(kSwimscopeTag) == std::string_view::npos) {
+        return false;
+    }
+    const Tags tags = readTags(meta);
+    const auto found = tags.find(std::string(kSwimscopeTag));
+    return found != tags.end() && !found->second.empty();
+}
+
+bool isInServerPool(const MemberRole& member, std::string_view name) {
+    return member.product == "Nomad" || (member.product == "Consul" && member.role == "server" &&
+                                         hasDatacenterSuffix(name, member.datacenter));
+}
+
+std::string forceLeaveCommand(std::string_view product, std::string_view name,
+                              std::string_view datacenter) {
+    if (product == "Consul") {
+        return appendArgument(hasDatacenterSuffix(name, datacenter) ? "consul force-leave -wan"
+                                                                    : "consul force-leave",
+                              name);
+    }
+    if (product == "Nomad") {
+        return appendArgument("nomad server force-leave", name);
+    }
+    return product == "Serf" ? appendArgument("serf force-leave", name) : "";
+}
+
+std::string joinCommand(std::string_view product, std::string_view address) {
+    if (product == "Consul") {
+        const bool wan = address.ends_with(":8302");
+        return appendArgument(wan ? "consul join -wan" : "consul join", address);
+    }
+    if (product == "Nomad") {
+        return appendArgument("nomad server join", address);
+    }
+    return product == "Serf" ? appendArgument("serf join", address) : "";
+}
+
+}  // namespace swimscope::apps

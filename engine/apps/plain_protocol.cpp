@@ -1,0 +1,96 @@
+#include "engine/apps/plain_protocol.h"
+
+#include "engine/apps/envelope/outgoing.h"
+#include "engine/apps/incoming.h"
+#include "engine/apps/limits.h"
+
+namespace swimscope::apps {
+
+PlainProtocol::PlainProtocol(AppOptions options)
+    : m_nodeName(std::move(options.nodeName)),
+      m_tags{{}, std::move(options.swimscopeVersion)},
+      m_meta(options.meta.value_or(base::Bytes())),
+      m_raw(options.meta.has_value()),
+      m_random(options.seed) {
+    // Tags that cannot be metadata are left out here; whoever takes them from a person has asked
+    // setTags() on a trial dialect, or sees that tags() lacks them.
+    if (!options.tags.empty()) {
+        (void)setTags(std::move(options.tags));
+    } else {
+        m_tags.configured = decodeTagText(m_meta);
+    }
+}
+
+void PlainProtocol::handleEvent(base::Instant, const swim::Event& event, AppOutput& out) {
+    if (const auto* received = std::get_if<swim::MessageReceived>(&event)) {
+        handleUserMessage(*received, m_seen, out);
+    }
+}
+
+base::Result<base::Bytes> PlainProtocol::wrap(base::BytesView payload, std::string_view contentType,
+                                              std::chrono::system_clock::time_point wallClock) {
+    return apps::encode(makeEnvelope(m_random, m_nodeName, payload, contentType, wallClock));
+}
+
+base::Result<swim::Broadcast> PlainProtocol::wrapBroadcast(
+    base::BytesView payload, std::string_view contentType,
+    std::chrono::system_clock::time_point wallClock) {
+    apps::Envelope message = makeEnvelope(m_random, m_nodeName, payload, contentType, wallClock);
+    message.rebroadcast = true;
+    // Others will gossip it back to us.
+    m_seen.insert(message.id);
+    return swim::Broadcast{apps::encode(message), swim::Broadcast::RelayedBy::Swimscope};
+}
+
+swim::PayloadLimits PlainProtocol::payloadLimit(const swim::PayloadLimits& capacity,
+                                                std::string_view contentType) const {
+    const auto within = [&](std::size_t bytes, bool rebroadcast) {
+        return envelopeLimit(bytes, m_nodeName, contentType, rebroadcast);
+    };
+    return {within(capacity.bestEffort, false), within(capacity.datagram, false),
+            within(capacity.broadcast, true), within(capacity.reliable, false)};
+}
+
+base::Result<swim::Broadcast> PlainProtocol::wrapEvent(std::string_view, base::BytesView, bool) {
+    return base::Error{base::phrase("user events need the serf dialect")};
+}
+
+base::Status PlainProtocol::setTags(Tags tags) {
+    if (!m_meta.empty() && m_tags.configured.empty()) {
+        return base::Error{base::phrase(
+            "tags would replace our metadata, which is free text; clear it with \"meta\" first")};
+    }
+    auto meta = encodeTagText(tags);
+    if (!meta) {
+        return base::Error{meta.error()};
+    }
+    if (meta->size() > kMaxMetaBytes) {
+        return base::Error{
+            base::phrase("the tags take {0} bytes; {1} fit", meta->size(), kMaxMetaBytes)};
+    }
+    m_meta = *std::move(meta);
+    m_raw = false;
+    m_tags.configured = std::move(tags);
+    return {};
+}
+
+base::Bytes PlainProtocol::nodeMeta(std::size_t limit) {
+    if (m_raw) {
+        return m_meta;
+    }
+    const auto marked = encodeTagText(m_tags.advertised());
+    return marked && marked->size() <= limit ? *marked : m_meta;
+}
+
+base::Status PlainProtocol::setMeta(base::BytesView meta) {
+    if (meta.size() > kMaxMetaBytes) {
+        return base::Error{
+            base::phrase("the metadata takes {0} bytes; {1} fit", meta.size(), kMaxMetaBytes)};
+    }
+    m_meta = base::toBytes(meta);
+    m_raw = !m_meta.empty();
+    m_tags.configured = decodeTagText(meta);
+    return {};
+}
+
+}  // namespace swimscope::apps

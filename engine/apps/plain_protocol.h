@@ -1,0 +1,48 @@
+#pragma once
+
+#include "engine/apps/app_protocol.h"
+#include "engine/apps/envelope/seen_ids.h"
+#include "engine/apps/tags.h"
+#include "engine/base/random.h"
+
+namespace swimscope::apps {
+
+/// Our own messages in an envelope, everybody else's shown as they are. Needs nothing of its peers:
+/// metadata is free, there is no local state, and clusters of any memberlist program admit it.
+class PlainProtocol final : public AppProtocol {
+public:
+    explicit PlainProtocol(AppOptions options);
+
+    std::string_view name() const override { return "plain"; }
+    std::uint8_t delegateVersion() const override { return 0; }
+    void handleEvent(base::Instant now, const swim::Event& event, AppOutput& out) override;
+    base::Result<base::Bytes> wrap(base::BytesView payload, std::string_view contentType,
+                                   std::chrono::system_clock::time_point wallClock) override;
+    base::Result<swim::Broadcast> wrapBroadcast(
+        base::BytesView payload, std::string_view contentType,
+        std::chrono::system_clock::time_point wallClock) override;
+    swim::PayloadLimits payloadLimit(const swim::PayloadLimits& capacity,
+                                     std::string_view contentType) const override;
+    base::Result<swim::Broadcast> wrapEvent(std::string_view name, base::BytesView payload,
+                                            bool coalesce) override;
+    base::Status setTags(Tags tags) override;
+    Tags tags() const override { return m_tags.configured; }
+    base::Status setMeta(base::BytesView meta) override;
+    bool beginLeave(base::Instant, bool) override { return true; }
+    bool isReadyToLeave() const override { return true; }
+    std::optional<base::Instant> deadline() const override { return std::nullopt; }
+    void expire(base::Instant, AppOutput&) override {}
+
+    base::Bytes nodeMeta(std::size_t limit) override;
+
+private:
+    std::string m_nodeName;
+    LocalTags m_tags;
+    base::Bytes m_meta;
+    /// The metadata is somebody's own bytes, and not written from tags.
+    bool m_raw = false;
+    base::Random m_random;
+    SeenIds m_seen;
+};
+
+}  // namespace swimscope::apps

@@ -1,0 +1,409 @@
+#include "engine/apps/serf/serf_protocol.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "engine/apps/consul/consul_event.h"
+#include "engine/apps/delivery.h"
+#include "engine/apps/envelope/envelope.h"
+#include "engine/apps/envelope/outgoing.h"
+#include "engine/apps/incoming.h"
+#include "engine/apps/limits.h"
+#include "engine/apps/serf/serf_address_lookup.h"
+#include "engine/apps/serf/serf_codec.h"
+#include "engine/apps/serf/serf_key_codec.h"
+#include "engine/apps/serf/serf_keys.h"
+#include "engine/apps/serf/serf_query.h"
+#include "engine/swim/options.h"
+
+namespace swimscope::apps {
+
+namespace {
+
+constexpr swim::BroadcastQueue::Ticket kLeaveTicket = 1;
+// How long the leave intent may take to be told, and the pause for it to spread (protocol.md 8.5).
+constexpr base::Duration kLeaveBroadcastTimeout = std::chrono::seconds(5);
+constexpr base::Duration kLeavePropagateDelay = std::chrono::seconds(1);
+constexpr std::string_view kPingQuery = "_serf_ping";
+
+base::Bytes eventIdentity(const SerfUserEvent& event) {
+    base::Bytes identity = base::toBytes(std::string_view(event.name));
+    identity.push_back(0);
+    identity.insert(identity.end(), event.payload.begin(), event.payload.end());
+    return identity;
+}
+
+}  // namespace
+
+SerfProtocol::SerfProtocol(AppOptions options)
+    : m_nodeName(options.nodeName),
+      m_tags{{}, std::move(options.swimscopeVersion)},
+      m_retransmitMult(options.retransmitMult),
+      m_random(options.seed),
+      m_members(options.nodeName),
+      m_coordinates(options.seed) {
+    // Tags that cannot be metadata are left out, which tags() shows.
+    (void)setTags(std::move(options.tags));
+    m_rawMeta = std::move(options.meta);
+}
+
+void SerfProtocol::handleEvent(base::Instant now, const swim::Event& event, AppOutput& out) {
+    m_now = now;
+    if (const auto* taken = std::get_if<swim::NameTaken>(&event)) {
+        if (taken->holder != base::Endpoint{} && m_leave == LeaveState::NotLeaving) {
+            m_leave = LeaveState::NameConflict;
+        } else if (taken->holder == base::Endpoint{} && m_leave == LeaveState::NameConflict) {
+            m_leave = LeaveState::NotLeaving;
+            broadcastJoinIntent();
+        }
+    }
+    std::visit([this](const auto& value) { handle(value); }, event);
+    flush(out);
+}
+
+void SerfProtocol::flush(AppOutput& out) {
+    m_members.takeChanges(m_deferred.events);
+    std::move(m_deferred.events.begin(), m_deferred.events.end(), std::back_inserter(out.events));
+    std::move(m_deferred.commands.begin(), m_deferred.commands.end(),
+              std::back_inserter(out.commands));
+    m_deferred.events.clear();
+    m_deferred.commands.clear();
+}
+
+void SerfProtocol::handle(const swim::Joined& event) {
+    m_members.handleJoined(m_now, std::string(event.member.name()));
+}
+
+void SerfProtocol::handle(const swim::JoinedBatch& event) {
+    for (const swim::Member& member : event.members) {
+        handle(swim::Joined{member});
+    }
+}
+
+void SerfProtocol::handle(const swim::Died& event) {
+    const std::string name(event.member.name());
+    m_members.handleDeadOrLeft(name);
+    m_coordinates.forgetNode(name);
+}
+
+void SerfProtocol::handle(const swim::Left& event) {
+    const std::string name(event.member.name());
+    m_members.handleDeadOrLeft(name);
+    m_coordinates.forgetNode(name);
+}
+
+void SerfProtocol::handle(const swim::Reaped& event) {
+    m_members.handleReaped(m_now, event.name);
+}
+
+void SerfProtocol::handle(const swim::PushPullDone& event) {
+    if (event.initiated && event.join) {
+        broadcastJoinIntent();
+    }
+}
+
+void SerfProtocol::handle(const swim::ProbeAnswered& event) {
+    if (!event.rtt || event.payload.empty()) {
+        return;
+    }
+    if (const auto coordinate = decodeAckPayload(event.payload)) {
+        m_coordinates.update(event.node, *coordinate, *event.rtt);
+    }
+}
+
+void SerfProtocol::handle(const swim::MessageReceived& event) {
+    if (!handleSerfMessage(event.bytes)) {
+        handleUserMessage(event, m_seenMessages, m_deferred);
+    }
+}
+
+bool SerfProtocol::handleSerfMessage(base::BytesView bytes) {
+    if (bytes.empty()) {
+        return false;
+    }
+    switch (static_cast<SerfType>(bytes[0])) {
+        case SerfType::Leave:
+            return handleLeave(bytes);
+        case SerfType::Join:
+            return handleJoin(bytes);
+        case SerfType::UserEvent:
+            return handleUserEvent(bytes);
+        case SerfType::Query:
+            return handleQuery(bytes);
+        case SerfType::Relay:
+            return handleRelay(bytes);
+        case SerfType::QueryResponse:
+        case SerfType::ConflictResponse:
+        case SerfType::KeyRequest:
+        case SerfType::KeyResponse:
+        case SerfType::PushPull:
+            // Answers to questions that we never ask, or forms that never travel alone.
+            return true;
+    }
+    return false;
+}
+
+void SerfProtocol::applyIntentAction(SerfMembers::IntentAction action, base::BytesView message) {
+    switch (action) {
+        case SerfMembers::IntentAction::Ignore:
+            return;
+        case SerfMembers::IntentAction::Rebroadcast:
+            m_broadcasts.queue(RebroadcastQueue::Kind::Intents, base::toBytes(message));
+            return;
+        case SerfMembers::IntentAction::Refute:
+            broadcastJoinIntent();
+            return;
+    }
+}
+
+bool SerfProtocol::handleLeave(base::BytesView bytes) {
+    const auto intent = decodeSerfLeave(bytes.subspan(1));
+    if (intent) {
+        m_clock.witness(intent->ltime);
+        applyIntentAction(m_members.handleLeaveIntent(m_now, *intent), bytes);
+    }
+    return static_cast<bool>(intent);
+}
+
+bool SerfProtocol::handleJoin(base::BytesView bytes) {
+    const auto intent = decodeSerfJoin(bytes.subspan(1));
+    if (intent) {
+        m_clock.witness(intent->ltime);
+        applyIntentAction(m_members.handleJoinIntent(m_now, *intent), bytes);
+    }
+    return static_cast<bool>(intent);
+}
+
+bool SerfProtocol::recordUserEvent(const SerfUserEvent& event) {
+    m_eventClock.witness(event.ltime);
+    return m_seenEvents.insert(event.ltime, m_eventClock.now(), eventIdentity(event));
+}
+
+bool SerfProtocol::handleUserEvent(base::BytesView bytes) {
+    if (bytes.size() > kMaxUserEventBytes) {
+        return false;
+    }
+    auto event = decodeSerfUserEvent(bytes.subspan(1));
+    if (!event) {
+        return false;
+    }
+    if (recordUserEvent(*event)) {
+        m_broadcasts.queue(RebroadcastQueue::Kind::UserEvents, base::toBytes(bytes));
+        m_deferred.events.emplace_back(decodeConsulEvent(
+            {std::move(event->name), std::move(event->payload), event->ltime, event->coalesce}));
+    }
+    return true;
+}
+
+bool SerfProtocol::handleQuery(base::BytesView bytes) {
+    const auto query = decodeSerfQuery(bytes.subspan(1));
+    if (!query) {
+        return false;
+    }
+    m_queryClock.witness(query->ltime);
+    const std::string id = std::to_string(query->id);
+    if (!m_seenQueries.insert(query->ltime, m_queryClock.now(),
+                              base::toBytes(std::string_view(id)))) {
+        return true;
+    }
+    if ((query->flags & kSerfFlagNoBroadcast) == 0) {
+        m_broadcasts.queue(RebroadcastQueue::Kind::Queries, base::toBytes(bytes));
+    }
+    m_deferred.events.emplace_back(
+        QueryReceived{base::truncateText(query->name, kMaxDisplayedText),
+                      base::truncateText(query->sourceNode, kMaxDisplayedText),
+                      base::truncateText(summarizeQuery(*query), kMaxDisplayedText),
+                      conflictClaimant(*query, m_nodeName)});
+    if (matchesFilters(*query, m_nodeName, m_tags.advertised())) {
+        answerQuery(*query);
+    }
+    return true;
+}
+
+void SerfProtocol::answerQuery(const SerfQuery& query) {
+    const bool key = isKeyQuery(query.name);
+    if ((query.flags & kSerfFlagAck) != 0 && (key || query.name == kPingQuery)) {
+        respond(query, kSerfFlagAck, {});
+    }
+    if (!key) {
+        return;
+    }
+    KeyQueryResult result = answerKeyQuery(query.name, query.payload, m_ring);
+    if (result.command) {
+        m_deferred.commands.push_back(*std::move(result.command));
+    }
+    respond(query, 0, encode(result.response));
+}
+
+void SerfProtocol::respond(const SerfQuery& query, std::uint32_t flags, base::Bytes payload) {
+    const auto ip = base::IpAddress::fromBytes(query.addr);
+    if (!ip || (!ip->isV4() && !ip->isV6()) || query.port == 0) {
+        return;
+    }
+    const SerfQueryResponse response{query.ltime, query.id, m_nodeName, flags, std::move(payload)};
+    m_deferred.commands.emplace_back(
+        swim::SendToAddress{{ip->unmapped(), query.port}, encode(response)});
+}
+
+bool SerfProtocol::handleRelay(base::BytesView bytes) {
+    auto relay = decodeSerfRelay(bytes.subspan(1));
+    if (!relay) {
+        return false;
+    }
+    const auto ip = base::IpAddress::fromBytes(relay->destAddr);
+    if (ip && (ip->isV4() || ip->isV6()) && relay->destPort != 0 && !relay->inner.empty()) {
+        m_deferred.commands.emplace_back(
+            swim::SendToAddress{{ip->unmapped(), relay->destPort}, std::move(relay->inner)});
+    }
+    return true;
+}
+
+void SerfProtocol::broadcastJoinIntent() {
+    // While another node owns the name, a join intent would cancel that node's graceful leave.
+    if (m_leave != LeaveState::NotLeaving) {
+        return;
+    }
+    const SerfJoin intent{m_clock.now(), m_nodeName};
+    m_clock.witness(intent.ltime);
+    m_members.handleJoinIntent(m_now, intent);
+    m_broadcasts.queue(RebroadcastQueue::Kind::Intents, encode(intent));
+}
+
+base::Result<base::Bytes> SerfProtocol::wrap(base::BytesView payload, std::string_view contentType,
+                                             std::chrono::system_clock::time_point wallClock) {
+    return apps::encode(makeEnvelope(m_random, m_nodeName, payload, contentType, wallClock));
+}
+
+base::Result<swim::Broadcast> SerfProtocol::wrapEvent(std::string_view name,
+                                                      base::BytesView payload, bool coalesce) {
+    if (name.empty()) {
+        return base::Error{base::phrase("a user event needs a name")};
+    }
+    const SerfUserEvent event{m_eventClock.now(), std::string(name), base::toBytes(payload),
+                              coalesce};
+    base::Bytes bytes = encode(event);
+    if (bytes.size() > kUserEventLimit) {
+        return base::Error{base::phrase("the user event takes {0} bytes; {1} is Serf's limit",
+                                        bytes.size(), kUserEventLimit)};
+    }
+    // It comes back to us by gossip, when it is no news.
+    recordUserEvent(event);
+    return swim::Broadcast{std::move(bytes), swim::Broadcast::RelayedBy::All};
+}
+
+base::Result<swim::Broadcast> SerfProtocol::wrapBroadcast(base::BytesView payload, std::string_view,
+                                                          std::chrono::system_clock::time_point) {
+    return base::Error{checkMessage(Application::Serf, payload, /*envelope=*/true).error()};
+}
+
+swim::PayloadLimits SerfProtocol::payloadLimit(const swim::PayloadLimits& capacity,
+                                               std::string_view contentType) const {
+    const auto within = [&](std::size_t bytes) {
+        return envelopeLimit(bytes, m_nodeName, contentType, /*rebroadcast=*/false);
+    };
+    return {within(capacity.bestEffort), within(capacity.datagram), 0, within(capacity.reliable)};
+}
+
+base::Status SerfProtocol::setTags(Tags tags) {
+    if (m_rawMeta && !m_rawMeta->empty()) {
+        return base::Error{base::phrase(
+            "tags would replace our metadata, which is free text; clear it with \"meta\" first")};
+    }
+    const std::size_t size = encodeTagMap(tags).size();
+    if (size > kMaxMetaBytes) {
+        return base::Error{base::phrase("the tags take {0} bytes; {1} fit", size, kMaxMetaBytes)};
+    }
+    m_rawMeta.reset();
+    m_tags.configured = std::move(tags);
+    return {};
+}
+
+base::Status SerfProtocol::setMeta(base::BytesView meta) {
+    if (meta.size() > kMaxMetaBytes) {
+        return base::Error{
+            base::phrase("the metadata takes {0} bytes; {1} fit", meta.size(), kMaxMetaBytes)};
+    }
+    m_rawMeta = meta.empty() ? std::nullopt : std::optional(base::toBytes(meta));
+    m_tags.configured.clear();
+    return {};
+}
+
+// A leave must have exactly one Lamport time. Serf before 0.9.3 rebroadcasts a newer intent for a
+// leaving or left member every time it receives it, because it does not store the newer time.
+void SerfProtocol::sendLeaveIntent() {
+    const SerfLeave leave{m_clock.stamp(), m_nodeName, false};
+    m_members.markSelfLeaving(leave.ltime);
+    const base::Bytes intent = encode(leave);
+    m_broadcasts.queue(RebroadcastQueue::Kind::Intents, intent, kLeaveTicket);
+    // The direct copies go out first: an agent that learns this time from a push/pull treats it as
+    // a join and then ignores the intent.
+    std::size_t byStream = kTcpLeaveIntents;
+    for (std::string& name : m_members.livePeers(kMaxDirectLeaveIntents)) {
+        if (byStream > 0) {
+            --byStream;
+            m_deferred.commands.emplace_back(swim::SendReliable{name, intent});
+        }
+        m_deferred.commands.emplace_back(swim::SendBestEffort{std::move(name), intent});
+    }
+}
+
+bool SerfProtocol::beginLeave(base::Instant now, bool hasReachablePeers) {
+    m_now = now;
+    if (m_leave != LeaveState::NotLeaving && m_leave != LeaveState::NameConflict) {
+        return isReadyToLeave();
+    }
+    if (m_leave == LeaveState::NameConflict || !(hasReachablePeers || m_members.hasLivePeers())) {
+        m_leave = LeaveState::Ready;
+        return true;
+    }
+    sendLeaveIntent();
+    m_leave = LeaveState::Broadcasting;
+    m_leaveUntil = now + kLeaveBroadcastTimeout;
+    return false;
+}
+
+std::optional<base::Instant> SerfProtocol::deadline() const {
+    switch (m_leave) {
+        case LeaveState::NotLeaving:
+        case LeaveState::NameConflict:
+        case LeaveState::Ready:
+            return std::nullopt;
+        case LeaveState::Broadcasting:
+            return m_leaveBroadcastDone || !m_deferred.commands.empty() ? m_now : m_leaveUntil;
+        case LeaveState::Pausing:
+            return m_leaveUntil;
+    }
+    return std::nullopt;
+}
+
+void SerfProtocol::expire(base::Instant now, AppOutput& out) {
+    m_now = now;
+    if (m_leave == LeaveState::Broadcasting && (m_leaveBroadcastDone || now >= m_leaveUntil)) {
+        m_leave = LeaveState::Pausing;
+        m_leaveUntil = now + kLeavePropagateDelay;
+    } else if (m_leave == LeaveState::Pausing && now >= m_leaveUntil) {
+        m_leave = LeaveState::Ready;
+    }
+    flush(out);
+}
+
+base::Bytes SerfProtocol::nodeMeta(std::size_t limit) {
+    if (m_rawMeta) {
+        return *m_rawMeta;
+    }
+    base::Bytes meta = encodeTagMap(m_tags.advertised());
+    return meta.size() <= limit ? meta : encodeTagMap(m_tags.configured);
+}
+
+void SerfProtocol::broadcasts(std::size_t overhead, std::size_t limit,
+                              std::vector<base::Bytes>& out) {
+    m_broadcasts.draw(overhead, limit, swim::retransmitLimit(m_retransmitMult, m_members.size()),
+                      out);
+    m_leaveBroadcastDone = m_leaveBroadcastDone || m_broadcasts.isFinished(kLeaveTicket);
+}
+
+std::optional<base::Bytes> SerfProtocol::ackPayload() {
+    return encodeAckPayload(m_coordinates.coordinate());
+}
+
+}  // namespace swimscope::apps

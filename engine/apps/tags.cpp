@@ -1,0 +1,126 @@
+#include "engine/apps/tags.h"
+
+#include "engine/apps/app_protocol.h"
+#include "engine/apps/limits.h"
+#include "engine/apps/member_role.h"
+#include "engine/apps/serf/msgpack.h"
+
+namespace swimscope::apps {
+
+namespace {
+
+constexpr std::uint8_t kTagMark = 0xff;
+
+bool hasWhitespace(std::string_view text) {
+    return text.find_first_of(" \t\r\n") != std::string_view::npos;
+}
+
+/// Where dskit's members route by zones: version 1, the role, and the zone with its length
+/// (dskit, kv/memberlist/node_meta.go).
+Tags decodeZone(base::BytesView meta) {
+    constexpr std::size_t kHead = 3;
+    constexpr std::uint8_t kBridge = 2;
+    if (meta.size() <= kHead || meta[0] != 1 || meta.size() != kHead + meta[2]) {
+        return {};
+    }
+    Tags tags{{"zone", std::string(base::asText(meta.subspan(kHead)))}};
+    if (meta[1] == kBridge) {
+        tags.emplace("routing", "bridge");
+    }
+    return tags;
+}
+
+}  // namespace
+
+Tags LocalTags::advertised() const {
+    Tags tags = configured;
+    if (!swimscopeVersion.empty()) {
+        tags.emplace(kSwimscopeTag, swimscopeVersion);
+    }
+    return tags;
+}
+
+base::Bytes encodeTagMap(const Tags& tags) {
+    base::Bytes out{kTagMark};
+    Packer packer(out);
+    packer.map(tags.size());
+    for (const auto& [key, value] : tags) {
+        packer.text(key);
+        packer.text(value);
+    }
+    return out;
+}
+
+Tags decodeTagMap(base::BytesView meta) {
+    Tags tags;
+    if (meta.empty() || meta[0] != kTagMark) {
+        return tags;
+    }
+    Unpacker reader(meta.subspan(1));
+    reader.map([&](std::string_view key) {
+        std::string value;
+        if (!reader.read(value)) {
+            return false;
+        }
+        tags.insert_or_assign(std::string(key), std::move(value));
+        return tags.size() < kMaxTags;
+    });
+    return tags;
+}
+
+base::Result<base::Bytes> encodeTagText(const Tags& tags) {
+    std::string text;
+    for (const auto& [key, value] : tags) {
+        if (key.empty() || hasWhitespace(key) || key.find('=') != std::string::npos) {
+            return base::Error{
+                base::phrase("the tag name \"{0}\" is empty or holds a blank or \"=\"", key)};
+        }
+        if (hasWhitespace(value)) {
+            return base::Error{base::phrase("the value of the tag \"{0}\" holds a blank", key)};
+        }
+        text += (text.empty() ? "" : " ") + key + "=" + value;
+    }
+    return base::toBytes(std::string_view(text));
+}
+
+Tags decodeTagText(base::BytesView meta) {
+    Tags tags;
+    if (!base::isPrintableUtf8(meta)) {
+        return tags;
+    }
+    std::string_view text = base::asText(meta);
+    while (!text.empty()) {
+        const std::size_t end = std::min(text.find(' '), text.size());
+        const std::string_view word = text.substr(0, end);
+        text.remove_prefix(std::min(end + 1, text.size()));
+        const std::size_t equals = word.find('=');
+        if (word.empty()) {
+            continue;
+        }
+        if (equals == 0 || equals == std::string_view::npos || tags.size() >= kMaxTags) {
+            return {};
+        }
+        tags.insert_or_assign(std::string(word.substr(0, equals)),
+                              std::string(word.substr(equals + 1)));
+    }
+    return tags;
+}
+
+Tags readTags(base::BytesView meta) {
+    if (Tags zone = decodeZone(meta); !zone.empty()) {
+        return zone;
+    }
+    return !meta.empty() && meta[0] == kTagMark ? decodeTagMap(meta) : decodeTagText(meta);
+}
+
+Tags readTagsAsSerf(base::BytesView meta) {
+    return !meta.empty() && meta[0] == kTagMark ? decodeTagMap(meta)
+                                                : Tags{{"role", std::string(base::asText(meta))}};
+}
+
+base::BytesView displayableMeta(base::BytesView meta) {
+    static const base::Bytes none = encodeTagMap({});
+    return base::equal(meta, none) ? base::BytesView() : meta;
+}
+
+}  // namespace swimscope::apps

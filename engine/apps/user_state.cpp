@@ -1,0 +1,156 @@
+#include "engine/apps/user_state.h"
+
+#include <algorithm>
+#include <set>
+
+#include "engine/apps/consul/consul_event.h"
+#include "engine/apps/serf/serf_state_codec.h"
+
+namespace swimscope::apps {
+
+namespace {
+
+/// Moves the records of one part behind `into`; false when they could not be read to their end.
+template <typename Record>
+bool appendRecords(base::Result<std::vector<Record>> decoded, const std::string& organization,
+                   std::vector<Record>& out) {
+    if (!decoded) {
+        return false;
+    }
+    for (Record& record : *decoded) {
+        record.organization = organization;
+        out.push_back(std::move(record));
+    }
+    return true;
+}
+
+bool decodePartInto(const apps::AlertmanagerPart& part, const apps::AlertmanagerKey& key,
+                    AlertmanagerState& state) {
+    using Kind = apps::AlertmanagerKey::Kind;
+    const auto capacity = [](const auto& records) {
+        return apps::kMaxAlertmanagerRecords - records.size();
+    };
+    switch (key.kind) {
+        case Kind::Silences:
+            return appendRecords(apps::decodeSilences(part.data, capacity(state.silences)),
+                                 key.organization, state.silences);
+        case Kind::Notifications:
+            return appendRecords(
+                apps::decodeNotifications(part.data, capacity(state.notifications)),
+                key.organization, state.notifications);
+        case Kind::Flushes:
+            return false;
+    }
+    return false;
+}
+
+std::optional<AlertmanagerState> readAlertmanager(base::BytesView bytes) {
+    const auto parts = apps::decodeFullState(bytes);
+    if (!parts || parts->empty()) {
+        return std::nullopt;
+    }
+    AlertmanagerState state;
+    std::set<std::string> organizations;
+    bool known = false;
+    for (const apps::AlertmanagerPart& part : *parts) {
+        const auto key = apps::parsePartKey(part.key);
+        known = known || key;
+        if (key && !key->organization.empty()) {
+            state.product = "Grafana";
+            if (organizations.insert(key->organization).second) {
+                state.organizations.push_back(key->organization);
+            }
+        }
+        if (!key || !decodePartInto(part, *key, state)) {
+            state.undecoded.push_back({part.key, part.data.size()});
+        }
+    }
+    // Any protobuf could pass for parts; the keys tell.
+    return known ? std::optional(std::move(state)) : std::nullopt;
+}
+
+std::optional<RingState> readRings(base::BytesView bytes) {
+    const auto pairs = apps::decodeDskitState(bytes);
+    if (pairs.empty()) {
+        return std::nullopt;
+    }
+    RingState state;
+    std::size_t capacity = apps::kMaxRingInstances;
+    for (const apps::DskitPair& pair : pairs) {
+        if (pair.deleted) {
+            continue;
+        }
+        auto ring =
+            pair.codec == apps::kRingCodec ? apps::decodeRing(pair.value, capacity) : std::nullopt;
+        if (!ring) {
+            state.undecoded.push_back({pair.key, pair.value.size()});
+            continue;
+        }
+        capacity -= ring->size();
+        state.rings.push_back({pair.key, *std::move(ring)});
+    }
+    return state;
+}
+
+}  // namespace
+
+UserState decodeUserState(base::BytesView state, std::string_view protocol) {
+    const bool any = protocol.empty() || protocol == "auto";
+    const bool serf = any || protocol == "serf";
+    if (serf && !state.empty() && state[0] == static_cast<std::uint8_t>(SerfType::PushPull)) {
+        if (auto decoded = decodeSerfPushPull(state)) {
+            return std::move(*decoded);
+        }
+    }
+    if ((any || protocol == "alertmanager") && !state.empty()) {
+        if (auto decoded = readAlertmanager(state)) {
+            return std::move(*decoded);
+        }
+    }
+    if (any) {
+        if (auto decoded = readRings(state)) {
+            return *std::move(decoded);
+        }
+    }
+    return {};
+}
+
+std::string_view userStateName(const UserState& state) {
+    if (std::holds_alternative<SerfPushPull>(state)) {
+        return "serf";
+    }
+    if (std::holds_alternative<AlertmanagerState>(state)) {
+        return "alertmanager";
+    }
+    return std::holds_alternative<RingState>(state) ? "dskit" : "";
+}
+
+std::vector<UndecodedPart> undecodedParts(const UserState& state, base::BytesView bytes) {
+    if (const auto* alertmanager = std::get_if<AlertmanagerState>(&state)) {
+        return alertmanager->undecoded;
+    }
+    if (const auto* rings = std::get_if<RingState>(&state)) {
+        return rings->undecoded;
+    }
+    const bool unknown = std::holds_alternative<std::monostate>(state) && !bytes.empty();
+    return unknown ? std::vector<UndecodedPart>{{"", bytes.size()}} : std::vector<UndecodedPart>();
+}
+
+std::vector<SerfEventSlot> recentEvents(const SerfPushPull& state) {
+    std::vector<SerfEventSlot> events;
+    for (const auto& slot : state.events) {
+        if (slot && !slot->events.empty()) {
+            for (SerfSlotEvent& event : events.emplace_back(*slot).events) {
+                UserEvent decoded =
+                    decodeConsulEvent({std::move(event.name), std::move(event.payload)});
+                event = {std::move(decoded.name), std::move(decoded.payload)};
+            }
+        }
+    }
+    std::stable_sort(
+        events.begin(), events.end(),
+        [](const SerfEventSlot& a, const SerfEventSlot& b) { return a.ltime > b.ltime; });
+    return events;
+}
+
+}  // namespace swimscope::apps

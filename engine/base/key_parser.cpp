@@ -1,0 +1,135 @@
+#include "engine/base/key_parser.h"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+
+namespace swimscope::base {
+
+namespace {
+
+constexpr std::string_view kWhitespace = " \t\r";
+constexpr std::string_view kKeySeparators = " \t\r\n,;'\"[]{}";
+
+using Tokens = std::vector<std::string_view>;
+
+std::string_view skipLeading(std::string_view front, std::string_view text) {
+    return text.substr(std::min(text.find_first_not_of(front), text.size()));
+}
+
+bool consumePrefix(std::string_view word, std::string_view& text) {
+    const bool matches = text.starts_with(word);
+    text.remove_prefix(matches ? word.size() : 0);
+    return matches;
+}
+
+/// Windows writes one before UTF-8, or takes two bytes for each character.
+std::string withoutByteOrderMark(std::string_view text) {
+    if (text.starts_with("\xef\xbb\xbf")) {
+        return std::string(text.substr(3));
+    }
+    std::string plain(text);
+    if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff")) {
+        plain.erase(0, 2);
+        std::erase(plain, '\0');
+    }
+    return plain;
+}
+
+/// A quoted "#" belongs to a value of a configuration.
+std::string_view withoutComment(std::string_view line) {
+    std::size_t at = line.find('#');
+    while (at != std::string_view::npos && std::count(line.begin(), line.begin() + at, '"') % 2) {
+        at = line.find('#', at + 1);
+    }
+    return line.substr(0, at);
+}
+
+void appendTokens(std::string_view line, Tokens& tokens) {
+    while (!(line = skipLeading(kKeySeparators, line)).empty()) {
+        tokens.push_back(line.substr(0, line.find_first_of(kKeySeparators)));
+        line.remove_prefix(tokens.back().size());
+    }
+}
+
+bool isNamePart(char c) {
+    return c == '_' || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+}
+
+/// What a line of a configuration gives to its `encrypt`. There are an `auto_encrypt` and an
+/// `encrypt_verify_incoming` too.
+std::optional<std::string_view> findEncryptValue(std::string_view line) {
+    constexpr std::string_view kName = "encrypt";
+    if (skipLeading(kWhitespace, line).starts_with("//")) {
+        return std::nullopt;
+    }
+    for (std::size_t at = line.find(kName); at != line.npos; at = line.find(kName, at + 1)) {
+        std::string_view rest = line.substr(at + kName.size());
+        consumePrefix("_key", rest);
+        consumePrefix("\"", rest);
+        rest = skipLeading(kWhitespace, rest);
+        if ((at == 0 || !isNamePart(line[at - 1])) &&
+            (consumePrefix("=", rest) || consumePrefix(":", rest))) {
+            rest = skipLeading(kWhitespace, rest);
+            if (!consumePrefix("\"", rest)) {
+                consumePrefix("'", rest);
+            }
+            return rest.substr(0, rest.find_first_of(kKeySeparators));
+        }
+    }
+    return std::nullopt;
+}
+
+Status addKey(std::string_view word, std::size_t number, std::vector<Bytes>& keys) {
+    Bytes hex;
+    Bytes base64;
+    const bool isHex = fromHex(word, hex);
+    const bool isBase64 = fromBase64(word, base64);
+    bool usable = false;
+    for (Bytes* key : {&hex, &base64}) {
+        if (isKeyLength(key->size())) {
+            usable = true;
+            if (std::find(keys.begin(), keys.end(), *key) == keys.end()) {
+                keys.push_back(*key);
+            }
+        }
+    }
+    if (usable) {
+        return {};
+    }
+    return isHex || isBase64
+               ? Error{phrase("a gossip key has 16, 24 or 32 bytes, key {0} has {1}", number,
+                              isBase64 ? base64.size() : hex.size())}
+               : Error{phrase("a gossip key is written in base64 or hex, key {0} is not", number)};
+}
+
+}  // namespace
+
+Result<std::vector<Bytes>> parseKeys(std::string_view text) {
+    const std::string plain = withoutByteOrderMark(text);
+    Tokens tokens;
+    std::optional<Tokens> encrypt;
+    for (std::string_view rest = plain; !rest.empty();) {
+        const std::string_view line = rest.substr(0, rest.find('\n'));
+        rest.remove_prefix(std::min(line.size() + 1, rest.size()));
+        appendTokens(withoutComment(line), tokens);
+        if (const auto value = findEncryptValue(withoutComment(line))) {
+            appendTokens(*value, encrypt ? *encrypt : encrypt.emplace());
+        }
+    }
+    std::vector<Bytes> keys;
+    std::size_t number = 0;
+    // The listing of Consul's API has counts and names beside its keys.
+    const bool isListing =
+        !encrypt && plain.find('{') != plain.npos && plain.find('{') < plain.find('"');
+    for (const std::string_view word : encrypt ? *encrypt : tokens) {
+        if (Status status = addKey(word, ++number, keys); !status && !isListing) {
+            return Error{status.error()};
+        }
+    }
+    return keys.empty() ? Result<std::vector<Bytes>>(Error{phrase("there is no key in it")})
+                        : std::move(keys);
+}
+
+}  // namespace swimscope::base

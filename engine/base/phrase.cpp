@@ -1,0 +1,180 @@
+#include "engine/base/phrase.h"
+
+#include <algorithm>
+#include <cmath>
+#include <cstdio>
+#include <cstring>
+
+#include "engine/base/bytes.h"
+
+namespace swimscope::base {
+
+namespace {
+
+bool sameText(const char* a, const char* b) {
+    return a == b || (a != nullptr && b != nullptr && std::strcmp(a, b) == 0);
+}
+
+/// Below ten a digit after the point tells something, above it does not; 1.0 is 1.
+std::string formatRounded(double value) {
+    const double tenths = std::round(value * 10) / 10;
+    const bool whole = tenths >= 10 || tenths == std::floor(tenths);
+    char text[48];
+    std::snprintf(text, sizeof(text), whole ? "%.0f" : "%.1f", tenths);
+    return text;
+}
+
+}  // namespace
+
+Argument ArgumentView::toArgument() const {
+    Argument argument;
+    switch (m_kind) {
+        case Kind::Text:
+            argument.isEmptyText = m_text.empty();
+            argument.text =
+                m_text.empty() ? "" : printableName(truncateText(m_text, kMaxArgumentBytes));
+            break;
+        case Kind::Nested:
+            argument.nested = *m_nested;
+            break;
+        case Kind::Signed:
+            argument.text = std::to_string(static_cast<std::int64_t>(m_number));
+            break;
+        case Kind::Unsigned:
+            argument.text = std::to_string(m_number);
+            break;
+    }
+    return argument;
+}
+
+struct Phrase::Data {
+    const char* singular = nullptr;
+    const char* pluralForm = nullptr;
+    std::uint64_t count = 0;
+    std::vector<Argument> arguments;
+};
+
+Phrase::Phrase(const char* singular, const char* pluralForm, std::uint64_t count,
+               std::initializer_list<ArgumentView> arguments)
+    : m_data(Ref<Data>::make(Data{singular, pluralForm, count, {}})) {
+    std::vector<Argument>& stored = m_data.edit().arguments;
+    stored.reserve(arguments.size());
+    for (const ArgumentView& argument : arguments) {
+        stored.push_back(argument.toArgument());
+    }
+    // A name that is empty would leave a hole; between quotation marks everybody sees it.
+    for (const char* at = pluralForm; *at != '\0'; ++at) {
+        if (*at == '{' && (at == pluralForm || at[-1] != '"')) {
+            Argument& argument = stored[static_cast<std::size_t>(at[1] - '0')];
+            if (argument.isEmptyText) {
+                argument.nested = phrase("(no name)");
+            }
+        }
+    }
+}
+
+Phrase::Phrase() noexcept = default;
+Phrase::Phrase(const Phrase&) noexcept = default;
+Phrase::Phrase(Phrase&&) noexcept = default;
+Phrase& Phrase::operator=(const Phrase&) noexcept = default;
+Phrase& Phrase::operator=(Phrase&&) noexcept = default;
+Phrase::~Phrase() = default;
+
+const Phrase::Data& Phrase::data() const {
+    static const Data kEmpty;
+    return m_data ? *m_data : kEmpty;
+}
+
+const char* Phrase::key() const {
+    return data().pluralForm;
+}
+
+const char* Phrase::englishTemplate() const {
+    return count() == 1 ? data().singular : data().pluralForm;
+}
+
+bool Phrase::isPlural() const {
+    return data().singular != data().pluralForm;
+}
+
+std::uint64_t Phrase::count() const {
+    return data().count;
+}
+
+const std::vector<Argument>& Phrase::arguments() const {
+    return data().arguments;
+}
+
+std::string Phrase::english() const {
+    std::string result;
+    for (const char* at = empty() ? "" : englishTemplate(); *at != '\0'; ++at) {
+        if (*at != '{') {
+            result += *at;
+            continue;
+        }
+        const Argument& argument = arguments()[static_cast<std::size_t>(at[1] - '0')];
+        result += argument.nested.empty() ? argument.text : argument.nested.english();
+        at += 2;
+    }
+    return result;
+}
+
+bool Phrase::operator==(const Phrase& other) const {
+    return m_data == other.m_data ||
+           (sameText(key(), other.key()) && sameText(data().singular, other.data().singular) &&
+            count() == other.count() && arguments() == other.arguments());
+}
+
+Phrase verbatim(const std::string& text) {
+    return text.empty() ? Phrase() : phrase("{0}", text);
+}
+
+Phrase formatList(const std::vector<std::string>& names, std::size_t maxShown, std::size_t total) {
+    const std::size_t all = std::max(names.size(), total);
+    const std::size_t shownCount = std::min(names.size(), maxShown);
+    std::vector<Phrase> items;
+    for (std::size_t i = 0; i < shownCount; ++i) {
+        items.push_back(phrase("{0}", names[i]));
+    }
+    if (shownCount < all) {
+        items.push_back(phrase("{0} more", all - shownCount));
+    }
+    return formatList(std::move(items));
+}
+
+Phrase formatList(std::vector<Phrase> items) {
+    Phrase list;
+    for (std::size_t i = 0; i < items.size(); ++i) {
+        Phrase& item = items[i];
+        list = i == 0                  ? std::move(item)
+               : i + 1 == items.size() ? phrase("{0} and {1}", list, item)
+                                       : phrase("{0}, {1}", list, item);
+    }
+    return list;
+}
+
+Phrase formatDuration(Duration duration) {
+    const double seconds = std::max(0.0, toSeconds(duration));
+    if (seconds < 0.9995) {
+        return phrase("{0} ms", formatRounded(seconds * 1000));
+    }
+    return seconds < 120 ? phrase("{0} s", formatRounded(seconds))
+                         : phrase("{0} min", formatRounded(seconds / 60));
+}
+
+Phrase formatMilliseconds(Duration duration) {
+    char text[32];
+    std::snprintf(text, sizeof(text), "%.1f", toMilliseconds(duration));
+    return phrase("{0} ms", std::string(text));
+}
+
+std::vector<std::string> english(const std::vector<Phrase>& lines) {
+    std::vector<std::string> result;
+    result.reserve(lines.size());
+    for (const Phrase& line : lines) {
+        result.push_back(line.english());
+    }
+    return result;
+}
+
+}  // namespace swimscope::base

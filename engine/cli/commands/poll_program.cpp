@@ -1,0 +1,454 @@
+#include "engine/cli/commands/poll_program.h"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+
+#include <poll.h>
+#include <unistd.h>
+
+#include "engine/base/seed.h"
+#include "engine/cli/output/event_text.h"
+#include "engine/cli/output/poll_printer.h"
+#include "engine/cli/output/poll_text.h"
+#include "engine/cli/terminal/output_port.h"
+#include "engine/cli/terminal/progress_bar.h"
+#include "engine/cli/terminal/wake_up.h"
+#include "engine/cli/terminal/write_text.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+constexpr int kExitFindings = 1;
+constexpr int kExitUnreachable = 3;
+
+/// What waits for a slow reader before reports wait too.
+constexpr std::size_t kPollHighWater = 1u << 20;
+/// After a signal, a reader that takes nothing for this long gets no more.
+constexpr std::chrono::seconds kPollFlushTimeout{1};
+/// Where somebody lives is told, and whether it answers there known, within this.
+constexpr base::Duration kLookupWait = std::chrono::seconds(3);
+/// Tables of members that come later are read while a tap goes on.
+constexpr base::Duration kSamplingPollInterval = std::chrono::seconds(30);
+
+using PendingFetches = std::map<swim::CommandId, std::string>;
+
+/// The one of that address that still waits.
+PendingFetches::iterator findFetch(PendingFetches& fetches, const base::Endpoint& endpoint) {
+    return std::find_if(fetches.begin(), fetches.end(), [&endpoint](const auto& entry) {
+        const auto seed = base::parseSeed(entry.second, poller::PollerOptions().defaultPort);
+        return seed && seed->ip && base::Endpoint{*seed->ip, seed->port} == endpoint;
+    });
+}
+
+/// One run of a verb that reads: asks, shows what comes, and ends with the verb's exit code. It is
+/// one class because what is asked next, and the end, depend on all that is still open.
+class PollProgram {
+public:
+    PollProgram(const PollProgramOptions& options, const Stdio& stdio)
+        : m_options(options),
+          m_stdio(stdio),
+          m_printer(options),
+          m_output(stdio.output),
+          m_progress(stdio.errors) {}
+
+    int run();
+
+private:
+    using Clock = std::chrono::steady_clock;
+    using Id = swim::CommandId;
+
+    void begin();
+    void beginRound();
+    void wait();
+    void process();
+    void handle(const events::EventRecord& report);
+    void onEvent(const poller::PollerEvent& event);
+    void onDiagnosis(const events::EndpointDiagnosed& diagnosed, const events::EventRecord& report);
+    void onResult(const swim::CommandResult& result, const events::EventRecord& report);
+    void onPollResult(const swim::CommandResult& result);
+    void afterFirstPoll();
+    void diagnose(const std::string& address);
+    void endRound(const events::EventRecord& report);
+    bool scheduleRecheck(const events::EventRecord& report);
+    bool isBusy() const {
+        return !m_fetches.empty() || !m_checks.empty() || m_measurement == Measurement::Running;
+    }
+    void print(const std::string& text);
+    void showProgress(std::size_t finished, std::size_t all, const char* unit);
+    int timeout() const;
+    int exitCode() const;
+    Id submit(poller::PollerCommand command) { return m_session->submit(std::move(command)); }
+
+    const PollProgramOptions& m_options;
+    const Stdio m_stdio;
+    PollPrinter m_printer;
+    OutputPort m_output;
+    ProgressBar m_progress;
+    WakeUp m_wakeUp;
+    std::unique_ptr<session::Session> m_session;
+    events::EventBatch m_batch;
+    std::size_t m_handled = 0;
+    /// The output was full before all of the batch was heard.
+    bool m_interrupted = false;
+
+    PendingFetches m_fetches;
+    std::set<Id> m_checks;
+    std::optional<Id> m_pollId;
+    std::optional<Id> m_measurementId;
+    enum class Measurement : std::uint8_t { None, Running, Done, Refused };
+    Measurement m_measurement = Measurement::None;
+    std::size_t m_linksSeen = 0;
+    std::size_t m_members = 0;
+    bool m_firstPollDone = false;
+
+    /// Why everybody is asked once more.
+    struct Retry {
+        /// What kept somebody from answering is mended.
+        bool keySwitched = false;
+        /// Whoever sweeps once looks twice where once is not enough.
+        bool undecided = false;
+    };
+    Retry m_retry;
+    std::optional<Clock::time_point> m_nextRound;
+    std::optional<Clock::time_point> m_end;
+    bool m_done = false;
+    bool m_signaled = false;
+    bool m_readerGone = false;
+    /// In the round that goes on, and in the last one that ended.
+    bool m_answeredThisRound = false;
+    bool m_answered = false;
+    /// Whose present silence has been examined.
+    std::set<std::string> m_diagnosed;
+    /// What the examined contacts came to in this round.
+    diagnosis::EndpointDiagnoses m_diagnoses;
+};
+
+int PollProgram::run() {
+    auto session = session::startLive(m_options.settings, [this] { m_wakeUp.wake(); });
+    if (!session) {
+        writeText(m_stdio.errors, "swimscope-node: " + session.error() + "\n");
+        return kExitUnreachable;
+    }
+    m_session = *std::move(session);
+    if (m_options.duration) {
+        m_end = Clock::now() + *m_options.duration;
+    }
+    begin();
+    while (!m_done) {
+        wait();
+        process();
+    }
+    m_progress.finish();
+    print(m_printer.repeatFilter().takeAll());
+    print(m_printer.finish(std::chrono::system_clock::now()));
+    if (!m_readerGone) {
+        m_output.finish(m_stdio.signals, m_signaled, kPollFlushTimeout);
+    }
+    return exitCodeAfter(m_output.error(), m_stdio.errors, exitCode());
+}
+
+void PollProgram::begin() {
+    if (m_options.subcommand == PollSubcommand::Fetch ||
+        m_options.subcommand == PollSubcommand::Doctor) {
+        return beginRound();
+    }
+    base::Duration interval = m_options.interval.value_or(base::Duration{});
+    if (m_options.subcommand == PollSubcommand::SampleGossip && !m_options.interval) {
+        interval = kSamplingPollInterval;
+    }
+    m_pollId = submit(poller::PollCluster{m_options.settings.seeds, interval});
+}
+
+void PollProgram::beginRound() {
+    m_nextRound.reset();
+    m_diagnoses.clear();
+    if (m_options.subcommand == PollSubcommand::Poll) {
+        m_pollId = submit(poller::PollCluster{m_options.settings.seeds, base::Duration{}});
+        return;
+    }
+    m_answeredThisRound = false;
+    if (m_options.subcommand == PollSubcommand::Connectivity) {
+        m_measurement = Measurement::Running;
+        m_linksSeen = 0;
+        m_measurementId = submit(poller::MeasureConnectivity{});
+        return;
+    }
+    for (const std::string& address : m_options.settings.seeds) {
+        if (m_options.subcommand == PollSubcommand::Fetch) {
+            m_fetches[submit(poller::FetchMembers{address})] = address;
+        } else {
+            m_checks.insert(submit(poller::CheckEndpoint{address, m_options.name, /*back=*/true}));
+        }
+    }
+}
+
+int PollProgram::timeout() const {
+    if (m_interrupted && m_output.pending() < kPollHighWater) {
+        return 0;
+    }
+    std::optional<Clock::time_point> first = m_nextRound;
+    for (const auto& other : {m_end, m_printer.repeatFilter().nextDue()}) {
+        if (other && (!first || *other < *first)) {
+            first = other;
+        }
+    }
+    if (!first) {
+        return -1;
+    }
+    const auto left = std::chrono::ceil<std::chrono::milliseconds>(*first - Clock::now());
+    return static_cast<int>(std::clamp<long long>(left.count(), 0, 3'600'000));
+}
+
+void PollProgram::wait() {
+    const bool behind = m_output.pending() >= kPollHighWater;
+    const bool more = m_output.pending() > 0 && !m_readerGone;
+    std::array<pollfd, 3> fds{{{behind ? -1 : m_wakeUp.fd, POLLIN, 0},
+                               {m_stdio.signals, POLLIN, 0},
+                               {more ? m_output.fd() : -1, POLLOUT, 0}}};
+    if (!pollOrThrow(fds, timeout())) {
+        return;
+    }
+    if (fds[0].revents != 0) {
+        m_wakeUp.clear();
+    }
+    if (fds[1].revents != 0) {
+        m_signaled = true;
+        m_done = true;
+    }
+}
+
+void PollProgram::process() {
+    const auto now = Clock::now();
+    if (m_end && now >= *m_end) {
+        m_done = true;
+    }
+    if (m_nextRound && now >= *m_nextRound) {
+        beginRound();
+    }
+    print(m_printer.repeatFilter().takeDue(now));
+    while (!m_done && m_output.pending() < kPollHighWater) {
+        if (m_handled == m_batch.records.size()) {
+            m_handled = 0;
+            if (!m_session->take(m_batch)) {
+                break;
+            }
+        }
+        handle(m_batch.records[m_handled++]);
+    }
+    m_interrupted = m_output.pending() >= kPollHighWater;
+    if (!m_readerGone && !m_output.flush()) {
+        // Nobody reads any more: there is no point in going on.
+        m_readerGone = true;
+        m_done = true;
+    }
+}
+
+void PollProgram::handle(const events::EventRecord& report) {
+    print(m_printer.repeatFilter().filter(report, m_printer.handle(report), Clock::now()));
+    if (const auto* event = std::get_if<poller::PollerEvent>(&report.event)) {
+        onEvent(*event);
+    } else if (const auto* diagnosed = std::get_if<events::EndpointDiagnosed>(&report.event)) {
+        onDiagnosis(*diagnosed, report);
+    } else if (const auto* notice = std::get_if<events::SessionNotice>(&report.event)) {
+        m_progress.finish();
+        writeText(m_stdio.errors, "swimscope-node: " + printable(notice->text) + "\n");
+    } else if (const auto* swimEvent = std::get_if<swim::Event>(&report.event)) {
+        if (const auto* result = std::get_if<swim::CommandResult>(swimEvent)) {
+            onResult(*result, report);
+        }
+    }
+}
+
+void PollProgram::onEvent(const poller::PollerEvent& event) {
+    if (std::holds_alternative<poller::FetchSucceeded>(event)) {
+        m_answeredThisRound = true;
+    } else if (const auto* silent = std::get_if<poller::FetchFailed>(&event)) {
+        // It may answer late: why nothing comes is found out meanwhile.
+        if (const auto fetch = findFetch(m_fetches, silent->address); fetch != m_fetches.end()) {
+            diagnose(fetch->second);
+        }
+    } else if (const auto* progress = std::get_if<poller::PollProgress>(&event)) {
+        m_members = progress->known;
+        showProgress(progress->answered + progress->failed, progress->known, "members");
+    } else if (std::holds_alternative<poller::LinkProbed>(event) && m_members > 1) {
+        const std::size_t pairs = m_members * (m_members - 1);
+        m_linksSeen = std::min(m_linksSeen + 1, pairs);
+        showProgress(m_linksSeen, pairs, "pairs");
+    }
+}
+
+void PollProgram::showProgress(std::size_t finished, std::size_t all, const char* unit) {
+    m_progress.show(double(finished) / double(std::max<std::size_t>(all, 1)),
+                    std::to_string(finished) + " of " + std::to_string(all) + " " + unit);
+}
+
+/// The doctor's own verb answers on the output; elsewhere the verdict explains a failure.
+void PollProgram::onDiagnosis(const events::EndpointDiagnosed& diagnosed,
+                              const events::EventRecord& report) {
+    if (!m_checks.contains(diagnosed.id)) {
+        return;
+    }
+    if (diagnosed.autoFixed) {
+        m_retry.keySwitched = true;
+        return;
+    }
+    m_diagnoses.push_back(*diagnosed.finding);
+    // Somebody else has spoken there: no table will come.
+    if (!diagnosed.finding->responds && !diagnosed.finding->bytes.empty()) {
+        if (const auto fetch = findFetch(m_fetches, diagnosed.finding->address);
+            fetch != m_fetches.end()) {
+            m_fetches.erase(fetch);
+        }
+    }
+    const bool isDoctor = m_options.subcommand == PollSubcommand::Doctor;
+    if (m_options.json || isDoctor) {
+        print(m_printer.formatDiagnosis(*diagnosed.finding, report.wallTime));
+    }
+    if (!isDoctor) {
+        m_progress.finish();
+        writeText(m_stdio.errors, diagnosisText(*diagnosed.finding));
+    }
+}
+
+void PollProgram::onResult(const swim::CommandResult& result, const events::EventRecord& report) {
+    if (m_pollId == result.id) {
+        onPollResult(result);
+        if (m_options.subcommand == PollSubcommand::Connectivity && m_firstPollDone) {
+            return;
+        }
+    } else if (!result.final) {  // NOLINT(bugprone-branch-clone): the order of the tests matters.
+        return;
+    } else if (const auto fetch = m_fetches.find(result.id); fetch != m_fetches.end()) {
+        if (result.ok) {
+            m_diagnosed.erase(fetch->second);
+        } else {
+            diagnose(fetch->second);
+        }
+        m_fetches.erase(fetch);
+    } else if (m_measurementId == result.id) {
+        m_measurement = result.ok ? Measurement::Done : Measurement::Refused;
+        if (!result.ok) {
+            writeText(m_stdio.errors, "swimscope-node: " + printable(result.text) + "\n");
+        }
+    } else if (m_checks.erase(result.id) == 0) {
+        return;
+    }
+    if (!isBusy()) {
+        endRound(report);
+    }
+}
+
+void PollProgram::onPollResult(const swim::CommandResult& result) {
+    if (!result.ok) {
+        for (const std::string& address : m_options.settings.seeds) {
+            diagnose(address);
+        }
+        return;
+    }
+    m_diagnosed.clear();
+    if (!std::exchange(m_firstPollDone, true)) {
+        afterFirstPoll();
+    }
+}
+
+void PollProgram::afterFirstPoll() {
+    if (m_options.subcommand == PollSubcommand::SampleGossip) {
+        submit(poller::SampleGossip{m_options.perSecond});
+        submit(poller::RunReverseProbes{});
+    } else if (m_options.subcommand == PollSubcommand::Connectivity) {
+        m_answered = true;
+        beginRound();
+    }
+}
+
+/// The doctor is asked why, once until it answers.
+void PollProgram::diagnose(const std::string& address) {
+    if (m_diagnosed.insert(address).second) {
+        m_checks.insert(submit(poller::CheckEndpoint{address, {}}));
+    }
+}
+
+/// News may have been on its way while everybody was asked: only what differs after the time that
+/// gossip takes is a finding. Whom only lists remember can be asked once agents said where it is.
+bool PollProgram::scheduleRecheck(const events::EventRecord& report) {
+    const bool awaitsLookup =
+        m_options.settings.lookUpFailed && m_printer.hasMemberWithoutAddress();
+    const auto until = awaitsLookup ? report.instant + kLookupWait : m_printer.undecidedUntil();
+    const bool once = m_options.subcommand == PollSubcommand::Poll && !m_options.interval;
+    if (!once || !until || !m_answeredThisRound || std::exchange(m_retry.undecided, true)) {
+        return false;
+    }
+    const base::Duration delay = std::max(base::Duration{}, *until - report.instant);
+    m_nextRound = Clock::now() + std::chrono::ceil<std::chrono::milliseconds>(delay);
+    m_printer.beginRecheck();
+    writeText(m_stdio.errors,
+              awaitsLookup ? "agents are asked where lost members are: asking everybody once more\n"
+                           : "members differ in what may be news on its way: asking once more\n");
+    return true;
+}
+
+void PollProgram::endRound(const events::EventRecord& report) {
+    m_progress.finish();
+    if (std::exchange(m_retry.keySwitched, false)) {
+        m_diagnosed.clear();
+        return begin();
+    }
+    if (scheduleRecheck(report)) {
+        return;
+    }
+    m_answered = m_options.subcommand == PollSubcommand::Connectivity ? m_firstPollDone
+                                                                      : m_answeredThisRound;
+    print(m_printer.finishRound(report.wallTime, report.instant));
+    const bool continues =
+        m_options.interval || (m_options.subcommand == PollSubcommand::SampleGossip && m_answered);
+    m_done = m_done || !continues;
+    if (continues && m_options.subcommand != PollSubcommand::Poll &&
+        m_options.subcommand != PollSubcommand::SampleGossip &&
+        !(m_options.subcommand == PollSubcommand::Connectivity && !m_firstPollDone)) {
+        m_nextRound = Clock::now() + *m_options.interval;
+    }
+    m_answeredThisRound = false;
+}
+
+void PollProgram::print(const std::string& text) {
+    if (!m_readerGone && !(m_signaled && m_output.pending() >= kPollHighWater)) {
+        m_output.append(text);
+    }
+}
+
+int PollProgram::exitCode() const {
+    if (m_options.subcommand == PollSubcommand::Doctor) {
+        if (m_diagnoses.empty()) {
+            return kExitUnreachable;
+        }
+        const bool anyResponds = std::any_of(m_diagnoses.begin(), m_diagnoses.end(),
+                                             [](const auto& result) { return result.responds; });
+        // A dskit node cannot be joined, but that is not a fault.
+        const bool healthy =
+            std::all_of(m_diagnoses.begin(), m_diagnoses.end(), [](const auto& result) {
+                return result.healthy() ||
+                       (result.responds && result.cause == diagnosis::CauseCode::OtherTransport);
+            });
+        return healthy ? 0 : anyResponds ? kExitFindings : kExitUnreachable;
+    }
+    if (!m_answered && !m_answeredThisRound) {
+        return kExitUnreachable;
+    }
+    return m_printer.isHealthy() && m_measurement != Measurement::Refused ? 0 : kExitFindings;
+}
+
+}  // namespace
+
+int runPoll(const PollProgramOptions& options, const Stdio& stdio) {
+    return PollProgram(options, stdio).run();
+}
+
+}  // namespace swimscope::cli

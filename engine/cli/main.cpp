@@ -1,0 +1,167 @@
+#include <array>
+#include <csignal>
+#include <cstdio>
+#include <cstdlib>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+#include <malloc.h>
+#include <sys/signalfd.h>
+#include <unistd.h>
+
+#include "engine/cli/commands/lab_program.h"
+#include "engine/cli/commands/node_program.h"
+#include "engine/cli/commands/poll_program.h"
+#include "engine/cli/options/lab_options.h"
+#include "engine/cli/options/node_options.h"
+#include "engine/cli/options/poll_options.h"
+#include "engine/cli/options/subcommands.h"
+#include "engine/cli/simulation/simulate_options.h"
+#include "engine/cli/simulation/simulate_program.h"
+#include "engine/cli/simulation/study_options.h"
+#include "engine/cli/simulation/study_program.h"
+#include "engine/cli/terminal/wake_up.h"
+
+using namespace swimscope;
+
+namespace {
+
+/// Blocked before any thread is made, so that they arrive at the descriptor and nowhere else.
+int signalDescriptor() {
+    sigset_t set;
+    sigemptyset(&set);
+    sigaddset(&set, SIGINT);
+    sigaddset(&set, SIGTERM);
+    // The terminal is closed: the others are told that we go. Under nohup we stay.
+    struct sigaction hangup {};
+    if (sigaction(SIGHUP, nullptr, &hangup) == 0 && hangup.sa_handler != SIG_IGN) {
+        sigaddset(&set, SIGHUP);
+    }
+    pthread_sigmask(SIG_BLOCK, &set, nullptr);
+    std::signal(SIGPIPE, SIG_IGN);
+    return cli::checkCall(signalfd(-1, &set, SFD_CLOEXEC), "signalfd");
+}
+
+using Arguments = std::vector<std::string>;
+
+std::optional<std::string> keysInEnvironment() {
+    const char* keys = std::getenv("SWIMSCOPE_KEYS");
+    return keys == nullptr ? std::nullopt : std::optional<std::string>(keys);
+}
+
+/// Beside the settings of the window, which knows the same.
+std::string unackedLeaveDir() {
+    const char* const settings = std::getenv("XDG_CONFIG_HOME");
+    const char* const home = std::getenv("HOME");
+    const std::string folder = settings != nullptr && *settings == '/' ? std::string(settings)
+                               : home != nullptr && *home == '/' ? std::string(home) + "/.config"
+                                                                 : std::string();
+    return folder.empty() ? folder : folder + "/swimscope/unheard";
+}
+
+/// What a parser says instead of options: help, a version, or what is wrong.
+template <typename Parsed>
+int printParseResult(const Parsed& parsed) {
+    std::fputs(parsed.output.c_str(), stdout);
+    std::fputs(parsed.error.c_str(), stderr);
+    return parsed.exitCode;
+}
+
+cli::Stdio makeStdio() {
+    cli::Stdio stdio;
+    stdio.signals = signalDescriptor();
+    return stdio;
+}
+
+/// Runs `program`. If a system call fails, prints the reason and returns `failure`.
+template <typename Program>
+int runChecked(int failure, Program program) {
+    try {
+        return program();
+    } catch (const std::system_error& error) {
+        std::fprintf(stderr, "swimscope-node: Cannot run: %s\n", error.what());
+        return failure;
+    }
+}
+
+int simulate(Arguments arguments) {
+    const auto parsed = cli::parseSimulateOptions(std::move(arguments));
+    return parsed.options ? cli::runSimulation(*parsed.options, STDOUT_FILENO, STDERR_FILENO)
+                          : printParseResult(parsed);
+}
+
+int study(Arguments arguments) {
+    const auto parsed = cli::parseStudyCommand(std::move(arguments));
+    return parsed.command ? cli::runStudy(*parsed.command, STDOUT_FILENO, STDERR_FILENO)
+                          : printParseResult(parsed);
+}
+
+int lab(Arguments arguments) {
+    auto parsed = cli::parseLabOptions(std::move(arguments), keysInEnvironment());
+    return parsed.options
+               ? runChecked(EXIT_FAILURE,
+                            [&] { return cli::runLab(*std::move(parsed.options), makeStdio()); })
+               : printParseResult(parsed);
+}
+
+template <cli::PollSubcommand kSubcommand>
+int runPollSubcommand(Arguments arguments) {
+    auto parsed = cli::parsePollOptions(kSubcommand, std::move(arguments), keysInEnvironment());
+    if (parsed.options) {
+        parsed.options->settings.unackedLeaveDir = unackedLeaveDir();
+    }
+    // Exit status 1 would mean that the cluster was read and has findings.
+    constexpr int kNotRead = 3;
+    return parsed.options
+               ? runChecked(kNotRead, [&] { return cli::runPoll(*parsed.options, makeStdio()); })
+               : printParseResult(parsed);
+}
+
+/// In bytes.
+constexpr int kLargeBlock = 16 << 20;
+
+int node(Arguments arguments) {
+#ifdef M_ARENA_MAX
+    // The C library gives each thread memory of its own, and has it grow by one page at a time.
+    // Nearly all of ours is one thread's.
+    mallopt(M_ARENA_MAX, 1);
+    // What a large table takes while it is read serves for what follows from it; the program
+    // gives back what is left.
+    mallopt(M_MMAP_THRESHOLD, kLargeBlock);
+    mallopt(M_TRIM_THRESHOLD, kLargeBlock);
+#endif
+    auto parsed = cli::parseNodeOptions(std::move(arguments), keysInEnvironment());
+    if (parsed.options) {
+        parsed.options->settings.unackedLeaveDir = unackedLeaveDir();
+    }
+    return parsed.options ? runChecked(EXIT_FAILURE,
+                                       [&] { return cli::runNode(*parsed.options, makeStdio()); })
+                          : printParseResult(parsed);
+}
+
+/// In the order of cli::kSubcommands.
+constexpr std::array<int (*)(Arguments), cli::kSubcommands.size()> kPrograms{
+    runPollSubcommand<cli::PollSubcommand::Fetch>,
+    runPollSubcommand<cli::PollSubcommand::Poll>,
+    runPollSubcommand<cli::PollSubcommand::SampleGossip>,
+    runPollSubcommand<cli::PollSubcommand::Connectivity>,
+    runPollSubcommand<cli::PollSubcommand::Doctor>,
+    lab,
+    simulate,
+    study,
+};
+
+}  // namespace
+
+int main(int argc, char** argv) {
+    for (std::size_t i = 0; i < kPrograms.size(); ++i) {
+        if (argc > 1 && std::string_view(argv[1]) == cli::kSubcommands[i].name) {
+            return kPrograms[i]({argv + 2, argv + argc});
+        }
+    }
+    return node({argv + 1, argv + argc});
+}

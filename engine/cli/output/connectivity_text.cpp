@@ -1,0 +1,110 @@
+#include "engine/cli/output/connectivity_text.h"
+
+#include <array>
+#include <cstdio>
+#include <set>
+#include <vector>
+
+#include "engine/cli/output/event_text.h"
+#include "engine/cli/output/text_table.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+/// Members that are shown as a matrix, and pairs that are spelled out.
+constexpr std::size_t kMaxMatrix = 16;
+constexpr std::size_t kMaxPairs = 100;
+
+using Verdict = poller::LinkProbed::Verdict;
+
+std::string cellText(const poller::LinkProbed* link) {
+    if (link == nullptr || link->verdict == Verdict::HelperUnresponsive) {
+        return "?";
+    }
+    if (link->verdict == Verdict::Unreachable) {
+        return link->oneWayDelivered.value_or(false) ? "half" : "NO";
+    }
+    if (!link->rtt) {
+        return "yes";
+    }
+    std::array<char, 48> buffer{};
+    std::snprintf(buffer.data(), buffer.size(), "%.1f", base::toMilliseconds(*link->rtt));
+    return buffer.data();
+}
+
+const poller::LinkProbed* find(const LinkMap& links, const std::string& from,
+                               const std::string& to) {
+    const auto found = links.find({from, to});
+    return found == links.end() ? nullptr : &found->second;
+}
+
+std::string matrixText(const LinkMap& links, const std::set<std::string>& names) {
+    std::vector<std::vector<std::string>> rows{{"FROM \\ TO (ms)"}};
+    for (const std::string& to : names) {
+        rows.front().push_back(printableName(to));
+    }
+    for (const std::string& from : names) {
+        std::vector<std::string> row{printableName(from)};
+        for (const std::string& to : names) {
+            row.push_back(from == to ? "-" : cellText(find(links, from, to)));
+        }
+        rows.push_back(std::move(row));
+    }
+    return alignColumns(rows);
+}
+
+std::string failedLinkText(const poller::LinkProbed& link) {
+    const std::string pair = printableName(link.from) + " -> " + printable(link.to);
+    if (link.verdict == Verdict::HelperUnresponsive) {
+        return pair + ": " + printableName(link.from) + " did not say";
+    }
+    if (link.oneWayDelivered) {
+        return pair + (*link.oneWayDelivered ? ": packets arrive, answers do not come back"
+                                             : ": packets do not arrive");
+    }
+    return pair + ": no answer";
+}
+
+/// Whether the other direction, by itself, is better or worse.
+bool isAsymmetric(const LinkMap& links, const poller::LinkProbed& link) {
+    const poller::LinkProbed* back = find(links, link.to, link.from);
+    return back != nullptr &&
+           (back->verdict != link.verdict || back->oneWayDelivered != link.oneWayDelivered);
+}
+
+}  // namespace
+
+std::string connectivityText(const LinkMap& links) {
+    std::set<std::string> names;
+    std::vector<std::string> first;
+    std::vector<std::string> symmetric;
+    std::size_t reach = 0;
+    std::size_t unmeasured = 0;
+    for (const auto& [pair, link] : links) {
+        names.insert({pair.first, pair.second});
+        unmeasured += link.verdict == Verdict::HelperUnresponsive ? 1 : 0;
+        if (link.verdict == Verdict::Reachable) {
+            ++reach;
+        } else {
+            (isAsymmetric(links, link) ? first : symmetric).push_back(failedLinkText(link));
+        }
+    }
+    std::string text =
+        std::to_string(reach) + " of " + std::to_string(links.size()) +
+        " directed pairs reach each other" +
+        (unmeasured == 0 ? "\n" : ", " + std::to_string(unmeasured) + " could not be measured\n");
+    if (names.size() <= kMaxMatrix && !names.empty()) {
+        text += matrixText(links, names);
+    }
+    first.insert(first.end(), symmetric.begin(), symmetric.end());
+    for (std::size_t i = 0; i < first.size() && i < kMaxPairs; ++i) {
+        text += first[i] + "\n";
+    }
+    if (first.size() > kMaxPairs) {
+        text += "and " + std::to_string(first.size() - kMaxPairs) + " more pairs\n";
+    }
+    return text;
+}
+
+}  // namespace swimscope::cli

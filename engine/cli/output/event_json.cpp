@@ -1,0 +1,370 @@
+#include "engine/cli/output/event_json.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/apps/app_protocol.h"
+#include "engine/cli/output/json_line.h"
+#include "engine/cli/output/metrics.h"
+#include "engine/cli/output/poll_json.h"
+#include "engine/cli/output/wall_time.h"
+#include "engine/session/console.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+const char* severityName(events::SessionNotice::Severity severity) {
+    switch (severity) {
+        case events::SessionNotice::Severity::Info:
+            return "info";
+        case events::SessionNotice::Severity::Warning:
+            return "warning";
+        case events::SessionNotice::Severity::Error:
+            return "error";
+    }
+    return "info";
+}
+
+const char* viaName(swim::Via via) {
+    return via == swim::Via::Packet ? "packet" : "stream";
+}
+
+const char* kindName(swim::ProbeKind kind) {
+    switch (kind) {
+        case swim::ProbeKind::Direct:
+            return "direct";
+        case swim::ProbeKind::Indirect:
+            return "indirect";
+        case swim::ProbeKind::Stream:
+            return "stream";
+        case swim::ProbeKind::Application:
+            return "asked";
+    }
+    return "direct";
+}
+
+/// One function per kind of event; what has no line yields nothing.
+class JsonWriter {
+public:
+    JsonWriter(const events::EventRecord& report, std::string_view self)
+        : m_wall(report.wallTime), m_now(report.instant), m_self(self) {}
+
+    std::string operator()(const swim::Event& event) { return std::visit(*this, event); }
+    std::string operator()(const apps::AppEvent& event) { return std::visit(*this, event); }
+
+    // ---- the node
+
+    std::string operator()(const swim::Joined& e) {
+        return memberLine("joined", e.member).finish();
+    }
+    std::string operator()(const swim::Suspected& e) {
+        return memberLine("suspected", e.member).add("from", e.from).finish();
+    }
+    std::string operator()(const swim::SuspicionConfirmed& e) {
+        return memberLine("confirmed", e.member)
+            .add("from", e.from)
+            .add("confirmations", e.confirmations)
+            .finish();
+    }
+    std::string operator()(const swim::Refuted& e) {
+        return memberLine("refuted", e.member).finish();
+    }
+    std::string operator()(const swim::Died& e) {
+        return memberLine("died", e.member).add("from", e.from).finish();
+    }
+    std::string operator()(const swim::Left& e) { return memberLine("left", e.member).finish(); }
+    std::string operator()(const swim::Updated& e) {
+        return memberLine("updated", e.member).finish();
+    }
+    std::string operator()(const swim::Conflict& e) {
+        return memberLine("conflict", e.existing).add("other", e.other.toString()).finish();
+    }
+    std::string operator()(const swim::Reaped& e) {
+        return begin("reaped").add("node", e.name).finish();
+    }
+    std::string operator()(const swim::SelfRefuted& e) {
+        // No answer is possible to an accusation at the highest incarnation.
+        JsonLine line = begin(e.incarnation == 0 ? "accused" : "refuted");
+        line.add("node", m_self).add("self", true).add("incarnation", e.incarnation);
+        if (!e.suspectedBy.empty()) {
+            line.add("from", e.suspectedBy);
+        }
+        return line.finish();
+    }
+    std::string operator()(const swim::NameTaken& e) {
+        const bool resolved = e.holder == base::Endpoint{};
+        return begin("conflict")
+            .add("node", m_self)
+            .add("self", true)
+            .add("other", resolved ? std::string() : e.holder.toString())
+            .add("reason",
+                 resolved ? "our name is ours" : "our name is still held by another address")
+            .finish();
+    }
+    std::string operator()(const swim::MessageReceived& e) {
+        return begin("message")
+            .add("address", e.from.toString())
+            .add("via", viaName(e.via))
+            .addBytes(e.bytes)
+            .finish();
+    }
+    std::string operator()(const swim::ProbeAnswered& e) {
+        JsonLine line = begin("ping");
+        line.add("node", e.node).add("kind", kindName(e.kind));
+        if (e.rtt) {
+            line.add("rttMs", base::toMilliseconds(*e.rtt));
+        }
+        return line.finish();
+    }
+    std::string operator()(const swim::ProbeFailed& e) {
+        return begin("pingFailed")
+            .add("node", e.node)
+            .add("nacksExpected", e.nacksExpected)
+            .add("nacksReceived", e.nacksReceived)
+            .finish();
+    }
+    std::string operator()(const swim::UdpBlocked& e) {
+        return begin("udpBlocked").add("node", e.node).finish();
+    }
+    std::string operator()(const swim::HealthChanged& e) {
+        return begin("health").add("score", e.score).finish();
+    }
+    std::string operator()(const swim::PushPullDone& e) {
+        return begin("pushPull")
+            .add("address", e.peer.toString())
+            .add("initiated", e.initiated)
+            .add("join", e.join)
+            .add("nodes", std::uint64_t{e.nodes})
+            .add("stateBytes", std::uint64_t{e.userStateBytes})
+            .finish();
+    }
+    std::string operator()(const swim::Rejected& e) {
+        JsonLine line = begin("rejected");
+        if (!e.from.ip.empty()) {
+            line.add("address", e.from.toString());
+        }
+        return line.add("reason", e.reason).finish();
+    }
+    std::string operator()(const swim::CommandResult& e) {
+        JsonLine line = begin("outcome");
+        line.add("id", e.id).add("ok", e.ok).add("final", e.final).add("text", e.text);
+        if (e.elapsed) {
+            line.add("tookMs", base::toMilliseconds(*e.elapsed));
+        }
+        if (e.coverage) {
+            line.add("sentTo", std::uint64_t{e.coverage->sentTo})
+                .add("others", std::uint64_t{e.coverage->peers});
+        }
+        return line.finish();
+    }
+
+    // ---- the dialect
+
+    std::string operator()(const apps::AppMessage& e) {
+        JsonLine line = begin("message");
+        if (e.hasEnvelope) {
+            line.add("from", e.sender).add("id", e.id).add("contentType", e.contentType);
+        }
+        if (e.sentAt) {
+            line.add("sentAt", isoTime(*e.sentAt));
+        }
+        line.add("address", e.from.toString()).add("via", viaName(e.via)).add("kind", e.kind);
+        return withPayload(line, e.bytes, e.omitted);
+    }
+    std::string operator()(const apps::UserEvent& e) {
+        JsonLine line = begin("userEvent");
+        line.add("name", e.name).add("lamport", e.lamport).add("coalesce", e.coalesce);
+        if (e.historical) {
+            line.add("past", true);
+        }
+        if (e.consul) {
+            line.add("consulId", e.consul->id).add("consulFilters", e.consul->formatFilters());
+        }
+        return withPayload(line, e.payload, e.omitted);
+    }
+    std::string operator()(const apps::QueryReceived& e) {
+        return begin("query")
+            .add("name", e.name)
+            .add("from", e.from)
+            .add("text", e.summary)
+            .finish();
+    }
+    std::string operator()(const apps::StatusChanged& e) {
+        return begin("status").add("node", e.node).add("status", e.status).finish();
+    }
+
+    // ---- the session
+
+    std::string operator()(const events::SessionStarted& e) {
+        return begin("started")
+            .add("node", e.name)
+            .add("address", e.address.toString())
+            .add("dialect", e.app)
+            .add("label", e.label)
+            .add("encrypted", e.encrypted)
+            .finish();
+    }
+    std::string operator()(const events::ConnectionState& e) {
+        JsonLine line = begin("contact");
+        line.add("level", events::accessModeName(e.mode))
+            .add("state", events::connectionStateName(e.kind))
+            .add("since", isoTime(m_wall - std::chrono::duration_cast<std::chrono::milliseconds>(
+                                               m_now - e.since)))
+            .add("listedBy", std::uint64_t{e.listedBy})
+            .add("of", std::uint64_t{e.observerCount});
+        if (e.measuredNodes > 0) {
+            line.add("measured", std::uint64_t{e.measuredNodes});
+        }
+        return line.add("text", e.text.english()).finish();
+    }
+    std::string operator()(const events::SessionNotice& e) {
+        return begin("notice")
+            .add("severity", severityName(e.severity))
+            .add("text", e.text)
+            .finish();
+    }
+    std::string operator()(const events::NodeMetrics& e) {
+        if (e.id == 0) {
+            return {};
+        }
+        JsonLine line = begin("counters");
+        line.add("id", e.id);
+        for (const NamedMetric& metric : listMetrics(e)) {
+            if (metric.fractional) {
+                line.add(metric.name, metric.value);
+            } else {
+                line.add(metric.name, static_cast<std::uint64_t>(metric.value));
+            }
+        }
+        return line.finish();
+    }
+    std::string operator()(const swim::JoinedBatch& e) {
+        std::string lines;
+        printJoins(e, [&lines](const std::string& line) { lines += line; });
+        return lines;
+    }
+    void printJoins(const swim::JoinedBatch& e,
+                    const std::function<void(const std::string&)>& print) {
+        MemberLineBuilder lines(begin("joined"));
+        const swim::Member* before = nullptr;
+        for (std::size_t i = 0; i < e.members.size(); ++i) {
+            const swim::Member& row = e.members[i];
+            e.members[std::min(i + wire::IdentityRef::kPrefetchDistance, e.members.size() - 1)]
+                .identity.prefetch();
+            // Many have the same.
+            if (before == nullptr || before->incarnation != row.incarnation ||
+                before->state != row.state ||
+                !base::equal(before->identity->meta(), row.identity->meta())) {
+                lines.setSuffix(withMemberFields(row, {}));
+            }
+            before = &row;
+            print(lines.build(row.name(), row.identity->address()));
+        }
+    }
+    std::string operator()(const events::MemberListing& e) {
+        std::string lines;
+        for (const swim::Member& row : e.members) {
+            JsonLine line = memberLine("member", row);
+            if (e.id != 0) {
+                line.add("id", e.id);
+            }
+            lines += line.finish();
+        }
+        return lines;
+    }
+    std::string operator()(const events::DemoNode& e) {
+        return begin("demoNode")
+            .add("node", e.name)
+            .add("address", e.address.toString())
+            .add("running", e.running)
+            .finish();
+    }
+    std::string operator()(const events::ViewpointChanged& e) {
+        JsonLine line = begin("turned");
+        line.add("seenBy", e.name)
+            .add("jumped", e.reason == events::ViewpointChanged::Reason::Jump);
+        if (e.undoneFrom != base::Instant::max()) {
+            line.add("undoneFrom", base::toSeconds(e.undoneFrom.time_since_epoch()));
+        }
+        return line.finish();
+    }
+    std::string operator()(const events::SessionEnded& e) {
+        return begin("ended").add("reason", e.reason).finish();
+    }
+
+    // ---- a watching session has a printer of its own
+
+    std::string operator()(const poller::PollerEvent&) { return {}; }
+    std::string operator()(const events::StatusUpdated&) { return {}; }
+    std::string operator()(const diagnosis::Change&) { return {}; }
+    std::string operator()(const diagnosis::SuspectedNode&) { return {}; }
+    std::string operator()(const events::EndpointDiagnosed&) { return {}; }
+    std::string operator()(const events::PollerMetrics&) { return {}; }
+
+private:
+    JsonLine begin(const char* event) {
+        JsonLine line;
+        line.add("event", event).add("at", isoTime(m_wall));
+        return line;
+    }
+
+    static std::string withPayload(JsonLine& line, base::BytesView bytes, std::size_t omitted) {
+        line.addBytes(bytes);
+        if (omitted > 0) {
+            line.add("omitted", std::uint64_t{omitted});
+        }
+        return line.finish();
+    }
+
+    JsonLine memberLine(const char* event, const swim::Member& row) {
+        JsonLine line = begin(event);
+        line.add("node", row.name()).add("address", row.identity->address().toString());
+        return withMemberFields(row, std::move(line));
+    }
+    static JsonLine withMemberFields(const swim::Member& row, JsonLine line) {
+        line.add("state", swim::stateName(row.state))
+            .add("incarnation", row.incarnation)
+            .addBytes(apps::displayableMeta(row.identity->meta()), "meta", "metaHex")
+            .add("tags", apps::readTags(row.identity->meta()));
+        return line;
+    }
+
+    const std::chrono::system_clock::time_point m_wall;
+    const base::Instant m_now;
+    std::string_view m_self;
+};
+
+}  // namespace
+
+std::string eventJson(const events::EventRecord& report, std::string_view self) {
+    if (const auto* diagnosed = std::get_if<events::EndpointDiagnosed>(&report.event)) {
+        return diagnosisJson(*diagnosed->finding, report.wallTime);
+    }
+    return std::visit(JsonWriter(report, self), report.event);
+}
+
+void printJoinsJson(const swim::JoinedBatch& arrived, std::chrono::system_clock::time_point wall,
+                    const std::function<void(const std::string&)>& print) {
+    events::EventRecord report;
+    report.wallTime = wall;
+    JsonWriter(report, {}).printJoins(arrived, print);
+}
+
+std::string helpJson() {
+    return JsonLine()
+        .add("event", "help")
+        .add("at", isoTime(std::chrono::system_clock::now()))
+        .add("text", session::helpText())
+        .finish();
+}
+
+std::string inputErrorJson(const std::string& reason, std::chrono::system_clock::time_point wall) {
+    events::EventRecord report;
+    report.wallTime = wall;
+    report.event = swim::Event(
+        swim::CommandResult{0, /*final=*/true, /*ok=*/false, base::verbatim(reason), {}});
+    return eventJson(report, {});
+}
+
+}  // namespace swimscope::cli

@@ -1,0 +1,214 @@
+#include "engine/cli/output/event_text.h"
+
+#include <array>
+#include <cstdio>
+
+#include "engine/apps/app_protocol.h"
+#include "engine/cli/output/metrics.h"
+#include "engine/cli/output/wall_time.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+std::string formatDecimal(double value) {
+    std::array<char, 48> buffer{};
+    std::snprintf(buffer.data(), buffer.size(), "%.2f", value);
+    return buffer.data();
+}
+
+std::string formatMs(base::Duration duration) {
+    return formatDecimal(base::toMilliseconds(duration)) + " ms";
+}
+
+std::string formatPayload(base::BytesView bytes) {
+    if (base::isPrintableUtf8(bytes)) {
+        return "\"" + printable(base::asText(bytes)) + "\"";
+    }
+    return std::to_string(bytes.size()) + " bytes " + base::toHex(bytes);
+}
+
+std::string tagsText(const swim::Member& member) {
+    std::string text;
+    for (const auto& [key, value] : apps::readTags(member.identity->meta())) {
+        text += (text.empty() ? " [" : " ") + printable(key) + "=" + printable(value);
+    }
+    return text.empty() ? text : text + "]";
+}
+
+std::string formatMember(const swim::Member& member) {
+    return printableName(member.name()) + " at " + member.identity->address().toString();
+}
+
+/// One sentence per event; an empty one is not shown.
+struct TextWriter {
+    std::string operator()(const swim::Event& event) { return std::visit(*this, event); }
+    std::string operator()(const apps::AppEvent& event) { return std::visit(*this, event); }
+
+    std::string operator()(const swim::Joined& e) {
+        return "joined     " + formatMember(e.member) + tagsText(e.member);
+    }
+    std::string operator()(const swim::Suspected& e) {
+        return "suspected  " + formatMember(e.member) + " by " + printableName(e.from);
+    }
+    std::string operator()(const swim::SuspicionConfirmed& e) {
+        return "confirmed  " + printableName(e.member.name()) + " suspected by " +
+               printableName(e.from) + " too";
+    }
+    std::string operator()(const swim::Refuted& e) {
+        return "refuted    " + formatMember(e.member) + " is alive, incarnation " +
+               std::to_string(e.member.incarnation);
+    }
+    std::string operator()(const swim::Died& e) {
+        return "died       " + formatMember(e.member) + " says " + printableName(e.from);
+    }
+    std::string operator()(const swim::Left& e) { return "left       " + formatMember(e.member); }
+    std::string operator()(const swim::Updated& e) {
+        return "updated    " + formatMember(e.member) + tagsText(e.member);
+    }
+    std::string operator()(const swim::Conflict& e) {
+        return "conflict   " + formatMember(e.existing) + " is also claimed by " +
+               e.other.toString();
+    }
+    std::string operator()(const swim::Reaped& e) { return "reaped     " + printableName(e.name); }
+    std::string operator()(const swim::SelfRefuted& e) {
+        if (e.incarnation == 0) {
+            return e.suspectedBy.empty()
+                       ? "overruled  somebody speaks for us at the highest incarnation there is"
+                       : "accused    by " + printableName(e.suspectedBy) +
+                             ", and no refutation is possible";
+        }
+        const std::string reason =
+            e.suspectedBy.empty() ? "a peer still held our old record; we answered"
+                                  : "we answered the suspicion of " + printableName(e.suspectedBy);
+        return "refuted    " + reason + " with incarnation " + std::to_string(e.incarnation);
+    }
+    std::string operator()(const swim::NameTaken& e) {
+        return e.holder == base::Endpoint{}
+                   ? "conflict   is over: our name is ours"
+                   : "conflict   our name is still held by " + e.holder.toString() + ", waiting";
+    }
+    std::string operator()(const swim::MessageReceived& e) {
+        return "message    from " + e.from.toString() + ": " + formatPayload(e.bytes);
+    }
+    std::string operator()(const swim::ProbeAnswered& e) {
+        if (e.kind != swim::ProbeKind::Application) {
+            return {};
+        }
+        return "ping       " + printableName(e.node) + (e.rtt ? " " + formatMs(*e.rtt) : "");
+    }
+    std::string operator()(const swim::ProbeFailed&) { return {}; }
+    std::string operator()(const swim::UdpBlocked& e) {
+        return "warning    " + printableName(e.node) + " answers over TCP only, UDP may be blocked";
+    }
+    std::string operator()(const swim::HealthChanged& e) {
+        return "health     score " + std::to_string(e.score);
+    }
+    std::string operator()(const swim::PushPullDone&) { return {}; }
+    std::string operator()(const swim::Rejected& e) {
+        return "rejected   " + (e.from.ip.empty() ? "" : e.from.toString() + ": ") +
+               printable(e.reason);
+    }
+    std::string operator()(const swim::CommandResult& e) {
+        const char* word = !e.ok ? "failed     " : e.final ? "done       " : "progress   ";
+        return word + std::string("#") + std::to_string(e.id) + " " + printable(e.text) +
+               (e.elapsed ? " (" + formatMs(*e.elapsed) + ")" : "");
+    }
+
+    std::string operator()(const apps::AppMessage& e) {
+        const std::string from = e.hasEnvelope ? printable(e.sender)
+                                               : e.from.toString() + " (" + printable(e.kind) + ")";
+        return "message    from " + from + ": " + formatPayload(e.bytes);
+    }
+    std::string operator()(const apps::UserEvent& e) {
+        const std::string filters = e.consul ? e.consul->formatFilters() : "";
+        return "event      " + printableName(e.name) + " " + formatPayload(e.payload) +
+               (filters.empty() ? "" : " " + printable(filters)) +
+               (e.historical ? " (from before we came)" : "");
+    }
+    std::string operator()(const apps::QueryReceived& e) {
+        return "query      " + printableName(e.name) + " from " + printableName(e.from) + " " +
+               printable(e.summary);
+    }
+    std::string operator()(const apps::StatusChanged& e) {
+        return "status     " + printableName(e.node) + " is " + printable(e.status);
+    }
+
+    std::string operator()(const events::SessionStarted& e) {
+        return "started    " + printableName(e.name) + " at " + e.address.toString() +
+               ", dialect " + e.app + (e.encrypted ? ", encrypted" : "");
+    }
+    std::string operator()(const events::ConnectionState& e) {
+        return std::string("contact    ") + events::connectionStateName(e.kind) + ": " +
+               printable(e.text.english());
+    }
+    std::string operator()(const events::SessionNotice& e) {
+        const bool quiet = e.severity == events::SessionNotice::Severity::Info;
+        return (quiet ? "notice     " : "warning    ") + printable(e.text);
+    }
+    std::string operator()(const events::NodeMetrics& e) {
+        std::string text;
+        for (const NamedMetric& metric : e.id == 0 ? std::vector<NamedMetric>{} : listMetrics(e)) {
+            text += (text.empty() ? "counter    " : "\ncounter    ") + metric.name + " " +
+                    (metric.fractional ? formatDecimal(metric.value)
+                                       : std::to_string(static_cast<std::uint64_t>(metric.value)));
+        }
+        return text;
+    }
+    std::string operator()(const swim::JoinedBatch& e) {
+        std::string text;
+        for (const swim::Member& member : e.members) {
+            text += (text.empty() ? "" : "\n") + (*this)(swim::Joined{member});
+        }
+        return text;
+    }
+    std::string operator()(const events::MemberListing& e) {
+        std::string text;
+        for (const swim::Member& member : e.members) {
+            text += (text.empty() ? "member     " : "\nmember     ") + formatMember(member) + " " +
+                    swim::stateName(member.state) + ", incarnation " +
+                    std::to_string(member.incarnation) + tagsText(member);
+        }
+        return text;
+    }
+    std::string operator()(const events::DemoNode& e) {
+        return "demo       " + e.name + " at " + e.address.toString() +
+               (e.running ? " is up" : " is down");
+    }
+    std::string operator()(const events::ViewpointChanged& e) {
+        const std::string viewpoint = e.name.empty() ? "everybody" : e.name;
+        return e.reason == events::ViewpointChanged::Reason::Jump
+                   ? "lab        another instant, seen by " + viewpoint
+                   : "lab        seen by " + viewpoint;
+    }
+    std::string operator()(const events::SessionEnded& e) {
+        return "ended      " + printable(e.reason);
+    }
+    // A watching session has a printer of its own.
+    std::string operator()(const poller::PollerEvent&) { return {}; }
+    std::string operator()(const events::StatusUpdated&) { return {}; }
+    std::string operator()(const diagnosis::Change&) { return {}; }
+    std::string operator()(const diagnosis::SuspectedNode&) { return {}; }
+    std::string operator()(const events::EndpointDiagnosed&) { return {}; }
+    std::string operator()(const events::PollerMetrics&) { return {}; }
+};
+
+}  // namespace
+
+std::string eventText(const events::EventRecord& report) {
+    const std::string text = std::visit(TextWriter(), report.event);
+    if (text.empty()) {
+        return {};
+    }
+    const std::string time = timeOfDay(report.wallTime) + " ";
+    std::string lines = time;
+    for (const char c : text) {
+        lines += c;
+        if (c == '\n') {
+            lines += time;
+        }
+    }
+    return lines + "\n";
+}
+
+}  // namespace swimscope::cli

@@ -1,0 +1,194 @@
+#include "engine/cli/output/json_line.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdio>
+#include <utility>
+
+namespace swimscope::cli {
+
+namespace {
+
+/// As JSON spells a letter; beyond U+FFFF it takes two.
+std::string escapeCodePoint(char32_t ch) {
+    if (ch > 0xffff) {
+        const char32_t beyond = ch - 0x10000;
+        return escapeCodePoint(0xd800 + (beyond >> 10)) +
+               escapeCodePoint(0xdc00 + (beyond & 0x3ff));
+    }
+    std::array<char, 8> buffer{};
+    std::snprintf(buffer.data(), buffer.size(), "\\u%04x", static_cast<unsigned>(ch));
+    return buffer.data();
+}
+
+/// Most lines fit, and do not grow step by step.
+constexpr std::size_t kInitialCapacity = 256;
+
+/// Letters of ASCII that JSON spells as they are.
+constexpr std::array<bool, 256> kPlainChars = [] {
+    std::array<bool, 256> plain{};
+    for (std::size_t ch = 0x20; ch < 0x7f; ++ch) {
+        plain[ch] = ch != '"' && ch != '\\';
+    }
+    return plain;
+}();
+
+bool isPlainChar(char ch) {
+    return kPlainChars[static_cast<std::uint8_t>(ch)];
+}
+
+bool isPlain(std::string_view text) {
+    bool plain = true;
+    for (const char ch : text) {
+        plain &= isPlainChar(ch);
+    }
+    return plain;
+}
+
+/// As jsonString, behind what is there.
+void append(std::string& out, std::string_view text) {
+    out += '"';
+    // So are nearly all.
+    if (isPlain(text)) {
+        out += text;
+        out += '"';
+        return;
+    }
+    const bool latin = base::isLatinSpoof(text);
+    while (!text.empty()) {
+        const auto plain = std::find_if_not(text.begin(), text.end(), isPlainChar) - text.begin();
+        out += text.substr(0, static_cast<std::size_t>(plain));
+        text.remove_prefix(static_cast<std::size_t>(plain));
+        if (text.empty()) {
+            break;
+        }
+        const std::size_t length = base::utf8Length(base::asBytes(text));
+        if (length == 0) {
+            // JSON has no bytes, so it reads as the terminal shows it, and not as another letter.
+            out += "\\" + base::printable(text.substr(0, 1));
+            text.remove_prefix(1);
+            continue;
+        }
+        const std::string_view sequence = text.substr(0, length);
+        const char32_t ch = base::codePoint(base::asBytes(sequence));
+        if (ch == '\n') {
+            out += "\\n";
+        } else if (ch < 0x20 || (ch >= 0x7f && ch < 0xa0) || base::isDeceptive(ch) ||
+                   (latin && base::isLatinHomoglyph(ch))) {
+            out += escapeCodePoint(ch);
+        } else {
+            out += ch == '"' || ch == '\\' ? "\\" : "";
+            out += sequence;
+        }
+        text.remove_prefix(length);
+    }
+    out += '"';
+}
+
+}  // namespace
+
+std::string jsonString(std::string_view text) {
+    std::string out;
+    append(out, text);
+    return out;
+}
+
+std::string& JsonLine::begin(std::string_view key) {
+    if (m_text.empty()) {
+        m_text.reserve(kInitialCapacity);
+    }
+    m_text += m_text.empty() ? "{\"" : ",\"";
+    m_text += key;
+    return m_text += "\":";
+}
+
+JsonLine& JsonLine::raw(std::string_view key, std::string_view value) {
+    begin(key) += value;
+    return *this;
+}
+
+JsonLine& JsonLine::add(std::string_view key, std::string_view value) {
+    append(begin(key), value);
+    return *this;
+}
+
+JsonLine& JsonLine::add(std::string_view key, bool value) {
+    return raw(key, value ? "true" : "false");
+}
+
+JsonLine& JsonLine::add(std::string_view key, std::uint64_t value) {
+    return raw(key, std::to_string(value));
+}
+
+JsonLine& JsonLine::add(std::string_view key, double value) {
+    std::array<char, 64> buffer{};
+    std::snprintf(buffer.data(), buffer.size(), "%.3f", value);
+    return raw(key, buffer.data());
+}
+
+JsonLine& JsonLine::add(std::string_view key, const std::map<std::string, std::string>& values) {
+    std::string& out = begin(key);
+    char before = '{';
+    for (const auto& [name, value] : values) {
+        out += std::exchange(before, ',');
+        append(out, name);
+        out += ':';
+        append(out, value);
+    }
+    out += values.empty() ? "{}" : "}";
+    return *this;
+}
+
+JsonLine& JsonLine::add(std::string_view key, const std::vector<std::string>& values) {
+    std::string list;
+    for (const std::string& value : values) {
+        list += list.empty() ? "[" : ",";
+        list += jsonString(value);
+    }
+    return raw(key, list.empty() ? "[]" : list + "]");
+}
+
+JsonLine& JsonLine::addNull(std::string_view key) {
+    return raw(key, "null");
+}
+
+JsonLine& JsonLine::addBytes(base::BytesView bytes, std::string_view textKey,
+                             std::string_view hexKey) {
+    if (base::isPrintableUtf8(bytes)) {
+        return add(textKey, base::asText(bytes));
+    }
+    return add(hexKey, base::toHex(bytes));
+}
+
+std::string JsonLine::finish() {
+    m_text += m_text.empty() ? "{}\n" : "}\n";
+    return std::move(m_text);
+}
+
+MemberLineBuilder::MemberLineBuilder(JsonLine prefix)
+    : m_line(prefix.begin("node") + '"'), m_prefixLength(m_line.size()) {}
+
+void MemberLineBuilder::setSuffix(JsonLine suffix) {
+    m_suffix = suffix.finish();
+    m_suffix.replace(0, 1, R"(",)");
+}
+
+const std::string& MemberLineBuilder::build(std::string_view node,
+                                            const std::optional<base::Endpoint>& address) {
+    m_line.resize(m_prefixLength);
+    // So are nearly all. Other addresses may hold the name of an interface.
+    if (isPlain(node) && address && address->ip.isV4()) {
+        m_line += node;
+        m_line += std::string_view(R"(","address":")");
+        address->appendTo(m_line);
+        return m_line += m_suffix;
+    }
+    m_line.pop_back();
+    append(m_line, node);
+    m_line += R"(,"address":)";
+    append(m_line, address ? address->toString() : "");
+    m_line.pop_back();
+    return m_line += m_suffix;
+}
+
+}  // namespace swimscope::cli

@@ -1,0 +1,364 @@
+#include "engine/cli/output/poll_json.h"
+
+#include <algorithm>
+#include <optional>
+
+#include "engine/apps/app_protocol.h"
+#include "engine/apps/user_state.h"
+#include "engine/cli/output/json_line.h"
+#include "engine/cli/output/wall_time.h"
+#include "engine/diagnosis/state/ring_membership.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+using WallTime = std::chrono::system_clock::time_point;
+
+JsonLine line(const char* event, WallTime wall) {
+    JsonLine line;
+    line.add("event", event).add("at", isoTime(wall));
+    return line;
+}
+
+JsonLine& addTime(JsonLine& line, std::string_view key, std::optional<base::Duration> time) {
+    return time ? line.add(key, base::toMilliseconds(*time)) : line.addNull(key);
+}
+
+std::string memberJson(const poller::MemberView& view, const poller::ViewRow& row,
+                       const apps::Tags& ring, base::Duration age, WallTime wall) {
+    JsonLine json = line("member", wall);
+    json.add("observer", view.observer)
+        .add("node", row.name())
+        .add("address", row.identity->address().toString())
+        .add("state", poller::reportedStateName(row.state))
+        .add("incarnation", row.incarnation)
+        .addBytes(apps::displayableMeta(row.identity->meta()), "meta", "metaHex")
+        .add("tags", apps::readTags(row.identity->meta()))
+        .add("ageMs", base::toMilliseconds(age));
+    if (!ring.empty()) {
+        json.add("ring", ring);
+    }
+    return json.finish();
+}
+
+/// One line for the state, and one for each thing that it holds.
+struct StateJson {
+    const poller::MemberView& view;
+    WallTime wall;
+
+    std::string operator()(const std::monostate&) const {
+        return view.userState.empty() ? ""
+                                      : line("state", wall)
+                                            .add("observer", view.observer)
+                                            .add("dialect", "")
+                                            .add("bytes", std::uint64_t{view.userState.size()})
+                                            .finish();
+    }
+    std::string operator()(const apps::RingState& state) const {
+        std::string lines =
+            line("state", wall).add("observer", view.observer).add("dialect", "dskit").finish();
+        for (const apps::RingState::Ring& ring : state.rings) {
+            for (const apps::RingInstance& instance : ring.instances) {
+                lines += line("ringInstance", wall)
+                             .add("observer", view.observer)
+                             .add("ring", ring.key)
+                             .add("id", instance.id)
+                             .add("address", instance.address)
+                             .add("state", instance.state)
+                             .add("zone", instance.zone)
+                             .add("readOnly", instance.readOnly)
+                             .finish();
+            }
+        }
+        return lines + unreadJson(state.undecoded);
+    }
+    std::string operator()(const apps::SerfPushPull& state) const {
+        std::string lines = line("state", wall)
+                                .add("observer", view.observer)
+                                .add("dialect", "serf")
+                                .add("memberClock", state.ltime)
+                                .add("eventClock", state.eventLTime)
+                                .add("queryClock", state.queryLTime)
+                                .add("left", state.leftMembers)
+                                .finish();
+        for (const apps::SerfEventSlot& slot : apps::recentEvents(state)) {
+            for (const apps::SerfSlotEvent& event : slot.events) {
+                lines += line("userEvent", wall)
+                             .add("observer", view.observer)
+                             .add("name", event.name)
+                             .add("lamport", slot.ltime)
+                             .addBytes(event.payload)
+                             .finish();
+            }
+        }
+        return lines;
+    }
+    std::string operator()(const apps::AlertmanagerState& state) const {
+        std::string lines = line("state", wall)
+                                .add("observer", view.observer)
+                                .add("dialect", "alertmanager")
+                                .add("product", state.product)
+                                .add("organisations", state.organizations)
+                                .add("silences", std::uint64_t{state.silences.size()})
+                                .add("notifications", std::uint64_t{state.notifications.size()})
+                                .finish();
+        for (const apps::AlertmanagerSilence& silence : state.silences) {
+            lines += silenceJson(silence);
+        }
+        return lines + unreadJson(state.undecoded);
+    }
+
+    std::string unreadJson(const std::vector<apps::UndecodedPart>& parts) const {
+        std::string lines;
+        for (const apps::UndecodedPart& part : parts) {
+            lines += line("unreadPart", wall)
+                         .add("observer", view.observer)
+                         .add("name", part.name)
+                         .add("bytes", std::uint64_t{part.size})
+                         .finish();
+        }
+        return lines;
+    }
+
+    std::string silenceJson(const apps::AlertmanagerSilence& silence) const {
+        std::vector<std::string> matchers;
+        for (const apps::AlertmanagerMatcher& m : silence.matchers) {
+            matchers.push_back(m.name + m.relation + m.pattern);
+        }
+        JsonLine json = line("silence", wall);
+        json.add("observer", view.observer)
+            .add("id", silence.id)
+            .add("matchers", matchers)
+            .add("createdBy", silence.createdBy)
+            .add("comment", silence.comment);
+        if (!silence.organization.empty()) {
+            json.add("organisation", silence.organization);
+        }
+        if (silence.startsAt) {
+            json.add("startsAt", isoTime(*silence.startsAt));
+        }
+        if (silence.endsAt) {
+            json.add("endsAt", isoTime(*silence.endsAt));
+        }
+        return json.finish();
+    }
+};
+
+const char* gossipName(poller::GossipKind kind) {
+    switch (kind) {
+        case poller::GossipKind::Alive:
+            return "alive";
+        case poller::GossipKind::Suspect:
+            return "suspect";
+        case poller::GossipKind::Dead:
+            return "dead";
+        case poller::GossipKind::User:
+            return "user";
+    }
+    return "user";
+}
+
+/// The words that scripts know from before the causes had their codes, and a cause's own otherwise.
+std::string_view legacyVerdictName(const diagnosis::EndpointDiagnosis& finding) {
+    if (finding.healthy()) {
+        return "healthy";
+    }
+    switch (*finding.cause) {
+        case diagnosis::CauseCode::Hung:
+            return "accepts-but-mute";
+        case diagnosis::CauseCode::NoKey:
+            return "encrypted";
+        case diagnosis::CauseCode::PartlyEncrypted:
+            return "not-encrypted";
+        case diagnosis::CauseCode::VersionDiffers:
+            return "version-mismatch";
+        case diagnosis::CauseCode::NotMemberlist:
+            return "garbage";
+        case diagnosis::CauseCode::BrokenOff:
+        case diagnosis::CauseCode::Busy:
+            return "partial";
+        default:
+            return diagnosis::causeName(*finding.cause);
+    }
+}
+
+std::string_view inboundName(diagnosis::InboundStatus inbound) {
+    switch (inbound) {
+        case diagnosis::InboundStatus::NotRequested:
+            return "not asked";
+        case diagnosis::InboundStatus::NotMeasured:
+            return "not measured";
+        case diagnosis::InboundStatus::Open:
+            return "yes";
+        case diagnosis::InboundStatus::Closed:
+            break;
+    }
+    return "no";
+}
+
+/// One line per event; what has lines of its own elsewhere yields nothing.
+struct PollerEventJson {
+    WallTime wall;
+
+    std::string operator()(const poller::FetchSucceeded&) const { return {}; }
+    std::string operator()(const poller::EndpointChecked&) const { return {}; }
+    std::string operator()(const poller::PollerResult&) const { return {}; }
+    std::string operator()(const poller::FetchFailed& e) const {
+        return line("unanswered", wall)
+            .add("address", e.address.toString())
+            .add("node", e.name)
+            .add("reason", e.reason)
+            .add("how", poller::fetchErrorName(e.error))
+            .add("heldGone", e.presumedDown)
+            .finish();
+    }
+    std::string operator()(const poller::PollProgress& e) const {
+        if (!e.done) {
+            return {};
+        }
+        return line("sweep", wall)
+            .add("round", e.round)
+            .add("known", std::uint64_t{e.known})
+            .add("answered", std::uint64_t{e.answered})
+            .add("failed", std::uint64_t{e.failed})
+            .add("leftAlone", std::uint64_t{e.skipped})
+            .add("tookMs", base::toMilliseconds(e.elapsed))
+            .finish();
+    }
+    std::string operator()(const poller::GossipReceived& e) const {
+        JsonLine json = line("rumour", wall);
+        json.add("kind", gossipName(e.kind)).add("teller", e.sender);
+        if (e.kind != poller::GossipKind::User) {
+            json.add("node", e.node).add("incarnation", e.incarnation);
+        }
+        if (!e.from.empty()) {
+            json.add("from", e.from);
+        }
+        if (!e.bytes.empty()) {
+            json.addBytes(e.bytes);
+        }
+        return json.add("first", e.isFirst).add("tellers", std::uint64_t{e.senderCount}).finish();
+    }
+    std::string operator()(const poller::PingCompleted& e) const {
+        JsonLine json = line("ping", wall);
+        json.add("node", e.node).add("address", e.address.toString());
+        json.add("by", e.viaTcp ? "stream" : "datagram");
+        return addTime(json, "rttMs", e.rtt).finish();
+    }
+    std::string operator()(const poller::LinkProbed& e) const {
+        JsonLine json = line("link", wall);
+        json.add("from", e.from).add("to", e.to);
+        if (e.verdict == poller::LinkProbed::Verdict::HelperUnresponsive) {
+            json.addNull("reachable");
+        } else {
+            json.add("reachable", e.verdict == poller::LinkProbed::Verdict::Reachable);
+        }
+        addTime(json, "rttMs", e.rtt);
+        if (e.oneWayDelivered) {
+            json.add("delivers", *e.oneWayDelivered);
+        }
+        if (e.probeTimeout) {
+            addTime(json, "probeTimeoutMs", e.probeTimeout);
+        }
+        return json.finish();
+    }
+    std::string operator()(const poller::ReverseProbeReceived& e) const {
+        JsonLine json = line("pulse", wall);
+        json.add("node", e.node)
+            .add("claimedName", e.advertisedName)
+            .add("claimedAddress", e.advertisedAddress.toString())
+            .add("source", e.source.toString())
+            .add("seqNo", e.seqNo)
+            .add("restarted", e.restarted);
+        if (e.probeCount) {
+            json.add("probesPerSecond", e.probeCount->perSecond());
+        }
+        if (e.probeTimeout) {
+            addTime(json, "probeTimeoutMs", e.probeTimeout);
+        }
+        return json.finish();
+    }
+    std::string operator()(const poller::InputRejected& e) const {
+        return line("rejected", wall)
+            .add("address", e.from.toString())
+            .add("reason", e.reason)
+            .finish();
+    }
+};
+
+}  // namespace
+
+std::string memberViewJson(const poller::MemberView& view, const diagnosis::ViewMatrix& views,
+                           base::Instant now, std::string_view app, WallTime wall) {
+    JsonLine answer = line("answer", wall);
+    answer.add("observer", view.observer)
+        .add("address", view.address.toString())
+        .add("expected", view.expectedName)
+        .add("before", view.nameBefore)
+        .add("after", view.nameAfter)
+        .add("members", std::uint64_t{view.rows.size()})
+        .add("bytes", std::uint64_t{view.wireBytes})
+        .add("tookMs", base::toMilliseconds(view.elapsed()))
+        .add("encrypted", view.encrypted)
+        .add("compressed", view.compressed)
+        .add("tcpOnly", view.tcpOnly)
+        .add("partial", view.partial);
+    if (!view.reason.empty()) {
+        answer.add("reason", view.reason);
+    }
+    std::string lines = answer.finish();
+    const apps::UserState state = apps::decodeUserState(view.userState, app);
+    const diagnosis::RingMembership rings(view, state);
+    const auto observer = views.findObserver(diagnosis::observerKey(view));
+    for (const poller::ViewRow& row : view.rows) {
+        const auto member = observer ? views.findMember(row.name()) : std::nullopt;
+        const diagnosis::ViewCell before =
+            member ? views.cell(*member, *observer) : diagnosis::ViewCell();
+        const bool same =
+            before.listed && before.state == row.state && before.incarnation == row.incarnation;
+        const base::Instant since = same ? before.since : view.receivedAt;
+        lines += memberJson(view, row, rings.tagsFor(row.name()),
+                            std::max(now - since, base::Duration{}), wall);
+    }
+    return lines + std::visit(StateJson{view, wall}, state);
+}
+
+std::string diagnosisJson(const diagnosis::EndpointDiagnosis& finding, WallTime wall) {
+    std::string evidence;
+    for (const std::string& item : base::english(finding.evidence)) {
+        evidence += item + '\n';
+    }
+    return line("diagnosis", wall)
+        .add("verdict", legacyVerdictName(finding))
+        .add("cause", finding.cause ? diagnosis::causeName(*finding.cause) : "")
+        .add("address", finding.address.toString())
+        .add("node", finding.node)
+        .add("text", finding.text.english())
+        .add("evidence", evidence)
+        .add("bytes", base::toHex(finding.bytes))
+        .add("advice", finding.advice.english())
+        .add("pingsUs", inboundName(finding.inbound))
+        .add("joining", finding.joinAdvice.english())
+        .finish();
+}
+
+std::string trafficJson(const events::PollerMetrics& cost, WallTime wall) {
+    return line("cost", wall)
+        .add("peeks", cost.fetches)
+        .add("failed", cost.failed)
+        .add("pings", cost.pings)
+        .add("borrowed", cost.indirectProbes)
+        .add("rumours", cost.gossip)
+        .add("datagramsSent", cost.datagramsSent)
+        .add("bytesSent", cost.bytesSent)
+        .add("bytesReceived", cost.bytesReceived)
+        .add("rejected", cost.rejected)
+        .finish();
+}
+
+std::string pollerEventJson(const poller::PollerEvent& event, WallTime wall) {
+    return std::visit(PollerEventJson{wall}, event);
+}
+
+}  // namespace swimscope::cli

@@ -1,0 +1,217 @@
+#include "engine/cli/output/poll_printer.h"
+
+#include <algorithm>
+
+#include "engine/cli/output/event_text.h"
+#include "engine/cli/output/finding_feed.h"
+#include "engine/cli/output/poll_json.h"
+#include "engine/cli/output/poll_text.h"
+#include "engine/cli/output/status_json.h"
+#include "engine/cli/output/status_text.h"
+#include "engine/cli/output/wall_time.h"
+
+namespace swimscope::cli {
+
+PollPrinter::PollPrinter(const PollProgramOptions& options)
+    : m_subcommand(options.subcommand),
+      m_json(options.json),
+      m_repeats(options.interval.has_value()),
+      m_app(options.settings.app),
+      m_status(std::make_shared<const diagnosis::ClusterStatus>()),
+      m_repeatFilter(options.json) {}
+
+std::string PollPrinter::handle(const events::EventRecord& report) {
+    const WallAnchor now = m_wall.stabilize({report.instant, report.wallTime});
+    m_lastEvent = now;
+    if (const auto* event = std::get_if<poller::PollerEvent>(&report.event)) {
+        return onEvent(*event, report);
+    }
+    if (const auto* update = std::get_if<events::StatusUpdated>(&report.event)) {
+        return onStatus(update->status, now);
+    }
+    if (const auto* change = std::get_if<diagnosis::Change>(&report.event)) {
+        return m_json && isStreaming() ? changeJson(*change, now) : "";
+    }
+    if (const auto* diagnosed = std::get_if<events::EndpointDiagnosed>(&report.event)) {
+        // Why it is silent is told in better words than the first ones.
+        m_explained.insert(diagnosed->finding->address);
+        return {};
+    }
+    if (const auto* cost = std::get_if<events::PollerMetrics>(&report.event)) {
+        m_traffic = *cost;
+        return m_json && m_subcommand == PollSubcommand::SampleGossip
+                   ? trafficJson(*cost, report.wallTime)
+                   : "";
+    }
+    return {};
+}
+
+std::string PollPrinter::onEvent(const poller::PollerEvent& event,
+                                 const events::EventRecord& report) {
+    if (const auto* answered = std::get_if<poller::FetchSucceeded>(&event)) {
+        return onView(answered->view, report);
+    }
+    const auto* pinged = std::get_if<poller::PingCompleted>(&event);
+    if (const auto* silent = std::get_if<poller::FetchFailed>(&event)) {
+        m_unanswered[silent->address] = *silent;
+    } else if (const auto* link = std::get_if<poller::LinkProbed>(&event)) {
+        m_links[{link->from, link->to}] = *link;
+    } else if (pinged != nullptr) {
+        m_pings[pinged->node] = m_pings[pinged->node] || pinged->rtt;
+    } else if (const auto* progress = std::get_if<poller::PollProgress>(&event)) {
+        m_skippedCount = progress->skipped;
+    }
+    if (m_json) {
+        return m_rowsPrinted ? std::string() : pollerEventJson(event, report.wallTime);
+    }
+    // An answered ping is what everybody expects.
+    if (m_subcommand != PollSubcommand::SampleGossip || (pinged != nullptr && pinged->rtt)) {
+        return {};
+    }
+    const std::string line = gossipText(event);
+    return line.empty() ? line : timeOfDay(report.wallTime) + " " + line + "\n";
+}
+
+std::string PollPrinter::onView(const poller::MemberViewRef& view,
+                                const events::EventRecord& report) {
+    m_views[view->address] = view;
+    m_unanswered.erase(view->address);
+    return m_json && !m_rowsPrinted
+               ? memberViewJson(*view, m_status->matrix, report.instant, m_app, report.wallTime)
+               : "";
+}
+
+std::string PollPrinter::onStatus(const diagnosis::ClusterStatusRef& status,
+                                  const WallAnchor& now) {
+    const diagnosis::ClusterStatusRef before = std::exchange(m_status, status);
+    return isStreaming() && (m_json || m_subcommand == PollSubcommand::SampleGossip)
+               ? formatFindingChanges(*before, *m_status, now, m_json)
+               : "";
+}
+
+std::string PollPrinter::tableText() const {
+    std::string text;
+    if (m_subcommand == PollSubcommand::Fetch) {
+        for (const auto& [address, view] : m_views) {
+            text += (text.empty() ? "" : "\n") + viewText(*view, m_app);
+        }
+    } else if (m_subcommand == PollSubcommand::Poll && !m_status->members.empty()) {
+        text = membersText(*m_status, *m_lastEvent);
+    } else if (m_subcommand == PollSubcommand::Connectivity && !m_links.empty()) {
+        text = connectivityText(m_links);
+    }
+    // A sweep has a finding for members who could not be read.
+    for (const auto& [address, silent] : m_unanswered) {
+        const bool explained = (m_subcommand == PollSubcommand::Poll && !silent.name.empty()) ||
+                               m_explained.count(address) > 0;
+        text += explained ? "" : gossipText(silent) + "\n";
+    }
+    return text;
+}
+
+std::string PollPrinter::finishRound(WallTime wall, base::Instant now) {
+    m_roundPrinted = true;
+    m_complete = isComplete();
+    std::string text = m_json ? roundJson({now, wall}) : roundText();
+    if (!m_json) {
+        if (text == m_lastText) {
+            text.clear();
+        } else {
+            m_lastText = text;
+        }
+        if (!text.empty() && m_repeats) {
+            text = timeOfDay(wall) + "\n" + text + "\n";
+        }
+    }
+    m_views.clear();
+    m_unanswered.clear();
+    m_explained.clear();
+    return text;
+}
+
+std::string PollPrinter::roundJson(const WallAnchor& now) const {
+    std::string text = verdictsJson(*m_status, now);
+    for (std::size_t i = 0; i < m_status->findings.size() && !isStreaming(); ++i) {
+        text += findingJson(m_status->findings[i], now);
+    }
+    return text;
+}
+
+/// The whole cluster in one sentence, what was asked for, what is wrong.
+std::string PollPrinter::roundText() const {
+    if (m_subcommand == PollSubcommand::SampleGossip || m_subcommand == PollSubcommand::Doctor) {
+        return {};
+    }
+    // Why nobody is known is told by whoever was asked in vain.
+    std::string text = m_status->headline.text.empty() || m_status->members.empty()
+                           ? std::string()
+                           : printable(m_status->headline.text.english()) + "\n";
+    for (const std::string& part :
+         {tableText(), m_lastEvent ? findingsText(m_status->findings, *m_lastEvent) : ""}) {
+        text += (text.empty() || part.empty() ? "" : "\n") + part;
+    }
+    return text;
+}
+
+std::string PollPrinter::finish(std::chrono::system_clock::time_point wall) {
+    std::string text;
+    if (m_lastEvent && !m_roundPrinted && m_subcommand != PollSubcommand::SampleGossip &&
+        m_subcommand != PollSubcommand::Doctor) {
+        // Time was up within the first round: what is known by now is told.
+        text = finishRound(m_lastEvent->wall, m_lastEvent->instant);
+    }
+    if (m_json) {
+        return text + trafficJson(m_traffic, wall);
+    }
+    return m_subcommand == PollSubcommand::SampleGossip
+               ? timeOfDay(wall) + " " + trafficText(m_traffic) + "\n"
+               : text;
+}
+
+std::string PollPrinter::formatDiagnosis(const diagnosis::EndpointDiagnosis& finding,
+                                         WallTime wall) const {
+    return m_json ? diagnosisJson(finding, wall) : diagnosisText(finding);
+}
+
+/// Whether each thing that was asked for in this round brought an answer.
+bool PollPrinter::isComplete() const {
+    switch (m_subcommand) {
+        case PollSubcommand::Fetch:
+            return m_unanswered.empty() &&
+                   std::none_of(m_views.begin(), m_views.end(),
+                                [](const auto& entry) { return entry.second->partial; });
+        case PollSubcommand::Connectivity:
+            return std::all_of(m_links.begin(), m_links.end(), [](const auto& entry) {
+                return entry.second.verdict == poller::LinkProbed::Verdict::Reachable;
+            });
+        case PollSubcommand::SampleGossip:
+            return std::all_of(m_pings.begin(), m_pings.end(),
+                               [](const auto& entry) { return entry.second; });
+        case PollSubcommand::Poll:
+            // Of members the verdicts tell; an address without one was asked for by itself.
+            return m_skippedCount == 0 &&
+                   std::none_of(m_unanswered.begin(), m_unanswered.end(),
+                                [](const auto& entry) { return entry.second.name.empty(); });
+        case PollSubcommand::Doctor:
+            break;
+    }
+    return true;
+}
+
+bool PollPrinter::hasMemberWithoutAddress() const {
+    const auto& members = m_status->members;
+    return std::any_of(members.begin(), members.end(),
+                       [](const auto& member) { return member.isAddressLost(); });
+}
+
+bool PollPrinter::isHealthy() const {
+    const auto& findings = m_status->findings;
+    const bool hasProblem = std::any_of(findings.begin(), findings.end(), [](const auto& finding) {
+        return finding.severity != diagnosis::Severity::Info;
+    });
+    // A peek asks for single tables only, and nobody else's silence is its failure.
+    return !hasProblem && m_complete &&
+           (m_subcommand == PollSubcommand::Fetch || m_status->headline.healthy);
+}
+
+}  // namespace swimscope::cli

@@ -1,0 +1,256 @@
+#include "engine/cli/output/poll_text.h"
+
+#include <array>
+#include <cstdio>
+#include <map>
+#include <vector>
+
+#include "engine/apps/app_protocol.h"
+#include "engine/apps/user_state.h"
+#include "engine/cli/output/event_text.h"
+#include "engine/cli/output/text_table.h"
+#include "engine/diagnosis/state/ring_membership.h"
+#include "engine/swim/membership/transition.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+/// Silences and the like that are spelled out; the rest is counted.
+constexpr std::size_t kMaxListedRows = 50;
+constexpr std::size_t kMaxNamesListed = 10;
+
+std::string formatRtt(base::Duration duration) {
+    std::array<char, 48> buffer{};
+    std::snprintf(buffer.data(), buffer.size(), "%.1f ms", base::toMilliseconds(duration));
+    return buffer.data();
+}
+
+std::string pluralize(std::size_t count, const std::string& noun) {
+    return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");
+}
+
+std::string observerName(const poller::MemberView& view) {
+    return view.observer.empty() ? "somebody" : printableName(view.observer);
+}
+
+std::string unreadText(const std::vector<apps::UndecodedPart>& parts) {
+    std::string text;
+    for (std::size_t i = 0; i < parts.size(); ++i) {
+        if (i == kMaxListedRows) {
+            return text + "  ...\n";
+        }
+        text += "  not read: " + printable(parts[i].name) + ", " +
+                pluralize(parts[i].size, "byte") + "\n";
+    }
+    return text;
+}
+
+struct StateText {
+    const poller::MemberView& view;
+
+    std::string operator()(const std::monostate&) const {
+        return view.userState.empty() ? ""
+                                      : "The application's state is not known here: " +
+                                            pluralize(view.userState.size(), "byte") + "\n";
+    }
+    std::string operator()(const apps::RingState& state) const {
+        std::string text;
+        for (const apps::RingState::Ring& ring : state.rings) {
+            std::map<std::string, std::size_t> states;
+            for (const apps::RingInstance& instance : ring.instances) {
+                ++states[instance.state];
+            }
+            text +=
+                "Ring " + printable(ring.key) + ": " + pluralize(ring.instances.size(), "instance");
+            for (const auto& [name, count] : states) {
+                text += ", " + std::to_string(count) + " " + name;
+            }
+            text += "\n";
+        }
+        return text + unreadText(state.undecoded);
+    }
+    std::string operator()(const apps::SerfPushPull& state) const {
+        std::string text = "Serf: clocks " + std::to_string(state.ltime) + " member, " +
+                           std::to_string(state.eventLTime) + " event, " +
+                           std::to_string(state.queryLTime) + " query; " +
+                           pluralize(state.leftMembers.size(), "member") + " left\n";
+        std::size_t left = kMaxListedRows;
+        for (const apps::SerfEventSlot& slot : apps::recentEvents(state)) {
+            for (const apps::SerfSlotEvent& event : slot.events) {
+                if (left-- == 0) {
+                    return text + "  ...\n";
+                }
+                text += "  event " + printableName(event.name) + " at " +
+                        std::to_string(slot.ltime) + ", " +
+                        pluralize(event.payload.size(), "byte") + "\n";
+            }
+        }
+        return text;
+    }
+    std::string operator()(const apps::AlertmanagerState& state) const {
+        std::string text =
+            std::string(state.product) + ": " + pluralize(state.silences.size(), "silence") + ", " +
+            pluralize(state.notifications.size(), "notification") +
+            (state.organizations.empty() ? ""
+                                         : " of organisation " + namesText(state.organizations)) +
+            "\n";
+        for (std::size_t i = 0; i < state.silences.size(); ++i) {
+            if (i == kMaxListedRows) {
+                text += "  ...\n";
+                break;
+            }
+            const apps::AlertmanagerSilence& silence = state.silences[i];
+            text += "  silence " + printable(silence.id) + " by " + printable(silence.createdBy) +
+                    (silence.organization.empty()
+                         ? ""
+                         : " in organisation " + printable(silence.organization)) +
+                    ": " + printable(base::truncateText(silence.comment, 80)) + "\n";
+        }
+        return text + unreadText(state.undecoded);
+    }
+};
+
+struct GossipLine {
+    std::string operator()(const poller::GossipReceived& e) const {
+        if (!e.isFirst) {
+            return {};
+        }
+        const std::string via = " (told by " + printableName(e.sender) + ")";
+        const bool final =
+            e.kind != poller::GossipKind::Alive && e.incarnation == swim::kMaxIncarnation;
+        const std::string incarnation = ", incarnation " + std::to_string(e.incarnation) +
+                                        (final ? ", which nobody can refute" : "") + via;
+        switch (e.kind) {
+            case poller::GossipKind::Alive:
+                return "alive      " + printableName(e.node) + " at " + e.address.toString() +
+                       incarnation;
+            case poller::GossipKind::Suspect:
+                return "suspected  " + printableName(e.node) + " by " + printableName(e.from) +
+                       incarnation;
+            case poller::GossipKind::Dead:
+                return (e.from == e.node ? "left       " : "died       ") + printableName(e.node) +
+                       (e.from == e.node ? "" : " says " + printableName(e.from)) + incarnation;
+            case poller::GossipKind::User:
+                break;
+        }
+        return "message    " + pluralize(e.bytes.size(), "byte") + via;
+    }
+    std::string operator()(const poller::PingCompleted& e) const {
+        return "ping       " + printableName(e.node) +
+               (e.rtt ? " " + formatRtt(*e.rtt) : " no answer");
+    }
+    std::string operator()(const poller::ReverseProbeReceived& e) const {
+        std::string text =
+            "pulse      " + printableName(e.node) + " number " + std::to_string(e.seqNo);
+        if (e.restarted) {
+            text += ", started anew";
+        } else if (e.probeCount) {
+            std::array<char, 48> buffer{};
+            std::snprintf(buffer.data(), buffer.size(), ", %.2f probes a second",
+                          e.probeCount->perSecond());
+            text += buffer.data();
+        }
+        return text + ", calls itself " + printableName(e.advertisedName) + " at " +
+               e.advertisedAddress.toString();
+    }
+    std::string operator()(const poller::FetchFailed& e) const {
+        return "silent     " + (e.name.empty() ? e.address.toString() : printableName(e.name)) +
+               ": " + printable(e.reason);
+    }
+    std::string operator()(const poller::InputRejected& e) const {
+        return "rejected   " + e.from.toString() + ": " + printable(e.reason);
+    }
+    template <typename Other>
+    std::string operator()(const Other&) const {
+        return {};
+    }
+};
+
+}  // namespace
+
+std::string metadataText(base::BytesView meta, const apps::Tags& ring) {
+    std::string text;
+    apps::Tags tags = apps::readTags(meta);
+    tags.insert(ring.begin(), ring.end());
+    for (const auto& [key, value] : tags) {
+        text += (text.empty() ? "" : " ") + printable(key) + "=" + printable(value);
+    }
+    if (!text.empty()) {
+        return text;
+    }
+    const base::BytesView visible = apps::displayableMeta(meta);
+    if (!base::isPrintableUtf8(visible)) {
+        return pluralize(visible.size(), "byte");
+    }
+    return printable(base::truncateText(base::asText(visible), 60));
+}
+
+std::string namesText(const std::vector<std::string>& names) {
+    std::string text;
+    for (std::size_t i = 0; i < names.size() && i < kMaxNamesListed; ++i) {
+        text += (i == 0 ? "" : ", ") + printableName(names[i]);
+    }
+    if (names.size() > kMaxNamesListed) {
+        text += " and " + std::to_string(names.size() - kMaxNamesListed) + " more";
+    }
+    return text;
+}
+
+std::string indentLines(std::string_view text) {
+    std::string out;
+    while (!text.empty()) {
+        const std::size_t end = text.find('\n');
+        out += "    " + printable(text.substr(0, end)) + "\n";
+        text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
+    }
+    return out;
+}
+
+std::string viewText(const poller::MemberView& view, std::string_view app) {
+    std::string text = observerName(view) + " at " + view.address.toString() + " lists " +
+                       pluralize(view.rows.size(), "member") + " (" +
+                       pluralize(view.wireBytes, "byte") + (view.encrypted ? ", encrypted" : "") +
+                       (view.compressed ? ", compressed" : "") +
+                       (view.tcpOnly ? ", over TCP only" : "") + ")\n";
+    if (view.partial) {
+        text += "The answer is partial: " + printable(view.reason) + "\n";
+    }
+    const apps::UserState state = apps::decodeUserState(view.userState, app);
+    const diagnosis::RingMembership rings(view, state);
+    std::vector<std::vector<std::string>> rows{{"NODE", "ADDRESS", "STATE", "INCARNATION", "TAGS"}};
+    for (const poller::ViewRow& row : view.rows) {
+        rows.push_back({printableName(row.name()), row.identity->address().toString(),
+                        poller::reportedStateName(row.state), std::to_string(row.incarnation),
+                        metadataText(row.identity->meta(), rings.tagsFor(row.name()))});
+    }
+    return text + alignColumns(rows) + std::visit(StateText{view}, state);
+}
+
+std::string diagnosisText(const diagnosis::EndpointDiagnosis& finding) {
+    std::string text = printable(finding.text.english()) + "\n";
+    for (const std::string& line : base::english(finding.evidence)) {
+        text += indentLines(line);
+    }
+    if (!finding.bytes.empty()) {
+        text += "    bytes " + base::toHex(finding.bytes) + "\n";
+    }
+    text += "    -> " + printable(finding.advice.english()) + "\n";
+    return finding.joinAdvice.empty()
+               ? text
+               : text + "    joining: " + finding.joinAdvice.english() + "\n";
+}
+
+std::string trafficText(const events::PollerMetrics& cost) {
+    return "cost       " + pluralize(cost.fetches, "peek") + ", " + pluralize(cost.pings, "ping") +
+           ", " + pluralize(cost.indirectProbes, "borrowed ping") + "; " +
+           pluralize(cost.gossip, "retransmission") + " used up; " +
+           pluralize(cost.bytesSent, "byte") + " sent, " + std::to_string(cost.bytesReceived) +
+           " received";
+}
+
+std::string gossipText(const poller::PollerEvent& event) {
+    return std::visit(GossipLine(), event);
+}
+
+}  // namespace swimscope::cli

@@ -1,0 +1,140 @@
+#include "engine/cli/output/repeat_filter.h"
+
+#include <algorithm>
+#include <functional>
+#include <string_view>
+#include <utility>
+#include <variant>
+
+namespace swimscope::cli {
+
+namespace {
+
+/// Series that are told apart by who is behind them; beyond that only by what they say.
+constexpr std::size_t kMaxSeries = 256;
+
+/// What a sentence says, whatever the names and numbers in it are.
+std::string templateKey(const base::Phrase& phrase) {
+    std::string text = phrase.key();
+    for (const base::Argument& argument : phrase.arguments()) {
+        text += argument.nested.empty() ? "" : "\n" + templateKey(argument.nested);
+    }
+    return text;
+}
+
+/// So many equal messages of one sender are printed each time, for whoever waits for them.
+constexpr std::uint64_t kEqualMessages = 100;
+
+/// What is said, and who is behind it; nothing for what is always printed.
+struct SeriesKey {
+    std::string topic;
+    std::string source;
+    /// Lines of it that are printed before others are left out.
+    std::uint64_t limit = 1;
+};
+
+struct SeriesKeyVisitor {
+    template <typename Event>
+    SeriesKey operator()(const Event&) const {
+        return {};
+    }
+    SeriesKey operator()(const swim::Event& event) const { return std::visit(*this, event); }
+    SeriesKey operator()(const poller::PollerEvent& event) const {
+        return std::visit(*this, event);
+    }
+    SeriesKey operator()(const apps::AppEvent& event) const { return std::visit(*this, event); }
+    SeriesKey operator()(const swim::Rejected& e) const {
+        return {templateKey(e.reason.phrase()), e.from.ip.toString()};
+    }
+    SeriesKey operator()(const poller::InputRejected& e) const {
+        return {templateKey(e.reason.phrase()), e.from.ip.toString()};
+    }
+    SeriesKey operator()(const swim::Conflict& e) const {
+        return {"conflict", std::string(e.existing.name())};
+    }
+    /// Whoever waits for messages misses nothing of these.
+    SeriesKey operator()(const apps::AppMessage& e) const {
+        if (e.bytes.empty() && e.omitted == 0) {
+            return {"empty message", e.from.ip.toString()};
+        }
+        const std::size_t hash = std::hash<std::string_view>()(base::asText(e.bytes));
+        return e.hasEnvelope ? SeriesKey{}
+                             : SeriesKey{"message " + std::to_string(hash), e.from.ip.toString(),
+                                         kEqualMessages};
+    }
+    SeriesKey operator()(const swim::SelfRefuted& e) const { return {"refuted", e.suspectedBy}; }
+};
+
+}  // namespace
+
+std::string RepeatFilter::filter(const events::EventRecord& report, std::string line,
+                                 Clock::time_point now) {
+    const SeriesKey kind = std::visit(SeriesKeyVisitor(), report.event);
+    if (kind.topic.empty() || line.empty()) {
+        return line;
+    }
+    const bool isFull = m_series.size() >= kMaxSeries;
+    auto found = m_series.find(kind.topic + "\n\n" + kind.source);
+    if (found == m_series.end() && isFull && kind.limit > 1) {
+        return line;
+    }
+    if (found == m_series.end()) {
+        const auto [added, isNew] =
+            m_series.try_emplace(kind.topic + "\n\n" + (isFull ? "" : kind.source));
+        if (isNew) {
+            m_next = m_next.value_or(now + kSummaryInterval);
+            return line;
+        }
+        found = added;
+    }
+    if (++found->second.printed < kind.limit) {
+        return line;
+    }
+    found->second.last = std::move(line);
+    ++found->second.suppressed;
+    return {};
+}
+
+std::string RepeatFilter::takeDue(Clock::time_point now) {
+    if (!m_next || now < *m_next) {
+        return {};
+    }
+    std::string text = takeAll();
+    m_next = m_series.empty() ? std::nullopt : std::optional(now + kSummaryInterval);
+    return text;
+}
+
+int RepeatFilter::timeout(Clock::time_point now) const {
+    const auto left = m_next ? std::chrono::ceil<std::chrono::milliseconds>(*m_next - now)
+                             : std::chrono::milliseconds(-1);
+    return static_cast<int>(m_next ? std::max<long long>(left.count(), 0) : -1);
+}
+
+/// A series ends when nothing has come since it was told last.
+std::string RepeatFilter::takeAll() {
+    std::string text;
+    for (auto series = m_series.begin(); series != m_series.end();) {
+        if (series->second.suppressed == 0) {
+            series = m_series.erase(series);
+            continue;
+        }
+        text += formatSummary(series->second);
+        series->second = {};
+        ++series;
+    }
+    return text;
+}
+
+std::string RepeatFilter::formatSummary(Series& series) const {
+    if (series.suppressed == 1) {
+        return std::move(series.last);
+    }
+    const std::string omitted = std::to_string(series.suppressed - 1);
+    const std::string_view end = m_json ? "}\n" : "\n";
+    series.last.resize(series.last.size() - end.size());
+    return series.last +
+           (m_json ? ",\"leftOut\":" + omitted : " (" + omitted + " more like it left out)") +
+           std::string(end);
+}
+
+}  // namespace swimscope::cli

@@ -1,0 +1,141 @@
+#include "engine/cli/output/status_text.h"
+
+#include <algorithm>
+#include <map>
+#include <vector>
+
+#include "engine/apps/app_protocol.h"
+#include "engine/cli/output/event_text.h"
+#include "engine/cli/output/poll_text.h"
+#include "engine/cli/output/text_table.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+/// Members whom not everybody sees alike that are spelled out; the rest is counted.
+constexpr std::size_t kMaxListed = 50;
+
+/// "7 members: 4 alive, 2 dead, 1 disputed"
+std::string countsText(const diagnosis::VerdictCounts& counts) {
+    std::string text;
+    for (const auto& [count, name] :
+         {std::pair(counts.alive, "alive"), std::pair(counts.suspect, "suspect"),
+          std::pair(counts.dead, "dead"), std::pair(counts.left, "left"),
+          std::pair(counts.disputed, "disputed"), std::pair(counts.unknown, "unknown")}) {
+        if (count > 0) {
+            text += (text.empty() ? ": " : ", ") + std::to_string(count) + " " + name;
+        }
+    }
+    return std::to_string(counts.all()) + (counts.all() == 1 ? " member" : " members") + text +
+           "\n";
+}
+
+std::string verdictText(const diagnosis::NodeVerdict& verdict) {
+    return std::string(diagnosis::verdictName(verdict.verdict)) +
+           (verdict.disputed ? ", disputed" : "") + (verdict.indirect ? ", unread" : "");
+}
+
+/// Where a member stands in the table: what needs a look comes first.
+int sortRank(const diagnosis::NodeVerdict& verdict) {
+    if (verdict.disputed) {
+        return 1;
+    }
+    switch (verdict.verdict) {
+        case diagnosis::Verdict::Dead:
+            return 0;
+        case diagnosis::Verdict::Suspect:
+            return 2;
+        case diagnosis::Verdict::Unknown:
+            return 3;
+        case diagnosis::Verdict::Alive:
+            return verdict.indirect ? 4 : 5;
+        case diagnosis::Verdict::Left:
+            break;
+    }
+    return 6;
+}
+
+std::vector<std::string> makeRow(const diagnosis::MemberStatus& member, const WallAnchor* now) {
+    return {printableName(member.name()),
+            member.address().ip.empty() ? "?" : member.address().toString(),
+            verdictText(member.nodeVerdict()),
+            std::to_string(member.agreeing()) + "/" + std::to_string(member.voters()),
+            now ? sinceText(member.since(), member.sinceIsUpperBound(), *now) : "",
+            member.hasRecord() ? metadataText(member.identity()->meta(), member.ring()) : ""};
+}
+
+/// "c: suspect for a, b; alive for d"; nothing when all that are present say the same.
+std::string disagreementText(const diagnosis::ViewMatrix& views, std::size_t member) {
+    std::map<std::string, std::vector<std::string>> sides;
+    for (std::size_t i = 0; i < views.observers().size(); ++i) {
+        if (views.isResponding(i)) {
+            const poller::ViewRow* row = views.row(member, i);
+            sides[row == nullptr ? "not listed" : poller::reportedStateName(row->state)].push_back(
+                views.observers()[i]);
+        }
+    }
+    if (sides.size() < 2) {
+        return {};
+    }
+    std::string text;
+    for (const auto& [state, names] : sides) {
+        text += (text.empty() ? "" : "; ") + state + " for " + namesText(names);
+    }
+    return printableName(views.members()[member]) + ": " + text + "\n";
+}
+
+}  // namespace
+
+std::string sinceText(base::Instant since, bool isUpperBound, const WallAnchor& now) {
+    return (isUpperBound ? "since before " : "since ") + timeOfDay(now.at(since)).substr(0, 8);
+}
+
+std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor& now) {
+    std::vector<const diagnosis::MemberStatus*> members;
+    std::string disagreements;
+    std::size_t more = 0;
+    for (std::size_t i = 0; i < status.members.size(); ++i) {
+        members.push_back(&status.members[i]);
+        const std::string line = disagreementText(status.matrix, i);
+        if (!line.empty() && more++ < kMaxListed) {
+            disagreements += line;
+        }
+    }
+    if (more > kMaxListed) {
+        disagreements +=
+            "and " + std::to_string(more - kMaxListed) + " more that are seen differently\n";
+    }
+    std::stable_sort(members.begin(), members.end(), [](const auto* a, const auto* b) {
+        return sortRank(a->nodeVerdict()) < sortRank(b->nodeVerdict());
+    });
+    // At the first look everything was so before.
+    const bool anyOnsetKnown = std::any_of(members.begin(), members.end(), [](const auto* member) {
+        return !member->sinceIsUpperBound();
+    });
+    std::vector<std::vector<std::string>> rows{
+        {"NODE", "ADDRESS", "VERDICT", "AGREE", "SINCE", "TAGS"}};
+    for (const diagnosis::MemberStatus* member : members) {
+        rows.push_back(makeRow(*member, anyOnsetKnown ? &now : nullptr));
+    }
+    return countsText(status.counts) + alignColumns(rows) + (disagreements.empty() ? "" : "\n") +
+           disagreements;
+}
+
+std::string findingsText(std::span<const diagnosis::Finding> findings, const WallAnchor& now) {
+    std::string text;
+    for (const diagnosis::Finding& finding : findings) {
+        text += std::string(diagnosis::severityName(finding.severity)) + " " +
+                diagnosis::causeName(finding.cause) + " " +
+                sinceText(finding.since, finding.sinceIsUpperBound, now) + ": " +
+                printable(finding.text.english()) + "\n";
+        for (const std::string& line : base::english(finding.evidence)) {
+            text += "    " + printable(line) + "\n";
+        }
+        text +=
+            finding.advice.empty() ? "" : "    -> " + printable(finding.advice.english()) + "\n";
+    }
+    return text;
+}
+
+}  // namespace swimscope::cli

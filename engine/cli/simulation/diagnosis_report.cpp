@@ -1,0 +1,173 @@
+#include "engine/cli/simulation/diagnosis_report.h"
+
+#include <cstdio>
+
+#include "engine/cli/output/json_line.h"
+#include "engine/cli/output/text_table.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+using Rows = std::vector<std::vector<std::string>>;
+
+std::string formatPercent(double fraction) {
+    char text[32];
+    std::snprintf(text, sizeof text, "%.1f %%", 100 * fraction);
+    return text;
+}
+
+std::string formatNumber(double value) {
+    char text[32];
+    std::snprintf(text, sizeof text, "%.1f", value);
+    return text;
+}
+
+std::vector<std::string> scoreCells(const std::string& name, const sim::DiagnosisScore& score) {
+    return {name,
+            std::to_string(score.incidents),
+            formatPercent(score.fraction(score.rankedFirst)),
+            formatPercent(score.fraction(score.identified)),
+            formatPercent(score.fraction(score.noisy)),
+            std::to_string(score.harmfulAdvice),
+            std::to_string(score.silentlyHealthy),
+            formatPercent(score.verdictAccuracy()),
+            formatPercent(score.affectedAccuracy())};
+}
+
+std::string causeTable(const sim::DiagnosisStudy& study) {
+    Rows rows{{"cause", "incidents", "first", "named", "noisy", "harmful", "silent", "verdicts",
+               "touched", "first instead"}};
+    for (const auto& cause : study.byCause) {
+        rows.push_back(scoreCells(std::string(causeName(cause.cause)), cause.score));
+        rows.back().push_back(cause.rankedFirstInstead);
+    }
+    rows.push_back(scoreCells("all", study.all));
+    rows.push_back({"goal", "", ">= 95 %", ">= 99 %", "<= 5 %", "0", "0", ">= 99.5 %", ">= 95 %"});
+    return alignColumns(rows);
+}
+
+std::string formatReproCommands(const sim::DiagnosisStudy& study) {
+    std::string text;
+    for (const auto& cause : study.byCause) {
+        text += cause.failure ? "  " + cause.failure->reproCommand() + "\n" : "";
+    }
+    text += study.quietFailure ? "  " + study.quietFailure->reproCommand() + "\n" : "";
+    return text.empty() ? text : "\nWhat went wrong, one of each:\n" + text;
+}
+
+std::string joinCauseNames(const std::vector<diagnosis::CauseCode>& causes) {
+    std::string text;
+    for (const diagnosis::CauseCode cause : causes) {
+        text += (text.empty() ? "" : ", ") + std::string(causeName(cause));
+    }
+    return text;
+}
+
+void addScore(JsonLine& line, const sim::DiagnosisScore& score) {
+    line.add("incidents", std::uint64_t{score.incidents})
+        .add("namedFirst", score.fraction(score.rankedFirst))
+        .add("named", score.fraction(score.identified))
+        .add("noisy", score.fraction(score.noisy))
+        .add("harmfulAdvice", std::uint64_t{score.harmfulAdvice})
+        .add("silentlyHealthy", std::uint64_t{score.silentlyHealthy})
+        .add("verdictAccuracy", score.verdictAccuracy())
+        .add("touchedAccuracy", score.affectedAccuracy());
+}
+
+/// An object without the end of its line.
+std::string finishWithoutNewline(JsonLine& line) {
+    std::string text = line.finish();
+    text.pop_back();
+    return text;
+}
+
+}  // namespace
+
+std::string diagnosisText(const sim::DiagnosisStudy& study) {
+    std::string text = "contact: " + std::string(events::accessModeName(study.options.mode)) +
+                       ", seeds from " + std::to_string(study.options.seed) + " on\n\n";
+    if (!study.byCause.empty()) {
+        text += causeTable(study);
+    }
+    if (study.memberHours > 0) {
+        text += "\nquiet clusters: " + formatNumber(study.falsePerThousandHours()) +
+                " untrue findings in 1,000 member-hours (goal: <= 1), of " +
+                formatNumber(study.memberHours) + " looked at\n";
+    }
+    if (!study.notMeasured.empty()) {
+        text += "\nnot measured at this contact level: " + joinCauseNames(study.notMeasured) + "\n";
+    }
+    return text + formatReproCommands(study);
+}
+
+std::string diagnosisJson(const sim::DiagnosisStudy& study) {
+    JsonLine line;
+    line.add("study", "diagnosis").add("contact", events::accessModeName(study.options.mode));
+    line.add("seed", std::uint64_t{study.options.seed});
+    addScore(line, study.all);
+    line.add("falsePerThousandHours", study.falsePerThousandHours());
+    line.add("memberHours", study.memberHours);
+    std::vector<std::string> missing;
+    for (const diagnosis::CauseCode cause : study.notMeasured) {
+        missing.emplace_back(causeName(cause));
+    }
+    line.add("notMeasured", missing);
+    std::vector<std::string> mustNotBe;
+    for (const sim::Incident& incident : study.criticalFailures) {
+        mustNotBe.push_back(incident.reproCommand());
+    }
+    line.add("mustNotBe", mustNotBe);
+    std::string text = finishWithoutNewline(line);
+    text.pop_back();
+    text += ",\"byCause\":{";
+    for (const auto& cause : study.byCause) {
+        JsonLine item;
+        addScore(item, cause.score);
+        text += (&cause == &study.byCause.front() ? "" : ",") + jsonString(causeName(cause.cause)) +
+                ":" + finishWithoutNewline(item);
+    }
+    return text + "}}\n";
+}
+
+std::string likelihoodTable(const std::vector<sim::SymptomCounts>& counts) {
+    std::string text =
+        "// Made by: swimscope-node study diagnosis --learn, see engine/sim/README.md\n"
+        "// In how many of kTrainingRuns incidents of a cause each SymptomKind showed, in their "
+        "order.\n"
+        "// clang-format off\n";
+    for (const sim::SymptomCounts& cause : counts) {
+        std::string numbers;
+        for (const std::uint32_t showed : cause.occurrences) {
+            numbers += (numbers.empty() ? "" : ", ") + std::to_string(showed);
+        }
+        text += "{" + jsonString(causeName(cause.cause)) + ", {" + numbers + "}},\n";
+    }
+    return text;
+}
+
+std::string incidentText(const sim::IncidentResult& result,
+                         const std::vector<std::string>& transcript) {
+    std::string text = result.incident.name() + ", " + std::to_string(result.members) +
+                       " members, seed " + std::to_string(result.incident.seed) + "\n\n";
+    for (const std::string& line : transcript) {
+        text += line + "\n";
+    }
+    text += "\n";
+    if (result.unobservable) {
+        text += "No byte told of it: this incident is not counted.\n";
+    } else if (result.incident.cause) {
+        text += result.rankedFirst ? "The cause was the first finding.\n"
+                : result.identified
+                    ? "The cause was named, but not first: " + result.rankedFirstInstead + ".\n"
+                    : "The cause was not named; first was " + result.rankedFirstInstead + ".\n";
+    }
+    sim::DiagnosisScore score;
+    score.add(result);
+    return text + "Untrue findings: " + std::to_string(result.falseFindings) +
+           ", harmful advice: " + std::to_string(result.harmful) +
+           ", right verdicts: " + formatPercent(score.verdictAccuracy()) + ", of those touched " +
+           formatPercent(score.affectedAccuracy()) + "\n";
+}
+
+}  // namespace swimscope::cli

@@ -1,0 +1,212 @@
+#include "engine/cli/simulation/simulate_program.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <memory>
+#include <string>
+
+#include "engine/base/text_file.h"
+#include "engine/cli/simulation/resource_usage.h"
+#include "engine/cli/simulation/simulate_report.h"
+#include "engine/cli/terminal/progress_bar.h"
+#include "engine/cli/terminal/write_text.h"
+#include "engine/session/limits.h"
+#include "engine/sim/checks/chaos_runner.h"
+#include "engine/sim/checks/invariant_checker.h"
+#include "engine/sim/script/script.h"
+#include "engine/sim/script/script_player.h"
+#include "engine/sim/timeline/execution.h"
+#include "engine/sim/timeline/run_text.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+constexpr int kSlices = 500;
+/// A cold start whose end nobody named ends when all agree, or then.
+constexpr base::Duration kMaxColdStart = std::chrono::minutes(10);
+
+/// A script from a file, or what the options alone amount to.
+base::Result<sim::Script> loadScript(const SimulateOptions& options) {
+    if (options.script.empty()) {
+        sim::Script script;
+        script.cluster.nodes = options.nodes.value_or(script.cluster.nodes);
+        script.cluster.seed = options.seed.value_or(script.cluster.seed);
+        script.cluster.converged = options.converged;
+        return script;
+    }
+    const auto text = base::readTextFile(options.script, session::kMaxScriptFile);
+    if (!text) {
+        return base::Error{text.error()};
+    }
+    auto script = sim::readScript(*text, {options.nodes, options.seed});
+    if (!script) {
+        return base::Error{base::verbatim(options.script + ", " + script.error())};
+    }
+    return script;
+}
+
+void runWithProgress(sim::Cluster& cluster, base::Duration duration, int errors) {
+    ProgressBar bar(errors);
+    const base::Instant start = cluster.now();
+    for (int slice = 1; slice <= kSlices; ++slice) {
+        cluster.runUntil(start + duration / kSlices * slice);
+        const auto fraction = static_cast<double>(slice) / kSlices;
+        char text[64];
+        std::snprintf(text, sizeof text, "%.1f of %.1f virtual seconds, %zu of %zu nodes agree",
+                      base::toSeconds(cluster.now() - start), base::toSeconds(duration),
+                      cluster.agreement().agreeingCount(), cluster.agreement().participantCount());
+        bar.show(fraction, text);
+    }
+    cluster.runUntil(start + duration);
+}
+
+/// Runs until every node has started and lists every other.
+void runUntilConverged(sim::Cluster& cluster, int errors) {
+    ProgressBar bar(errors);
+    const auto agreed = [&cluster] {
+        return cluster.agreement().participantCount() == cluster.size() &&
+               cluster.agreement().isConverged();
+    };
+    const base::Instant start = cluster.now();
+    while (cluster.now() < start + kMaxColdStart &&
+           !cluster.runUntil(agreed, std::chrono::seconds(1))) {
+        char text[64];
+        std::snprintf(text, sizeof text, "%.0f virtual seconds, %zu of %zu nodes agree",
+                      base::toSeconds(cluster.now() - start), cluster.agreement().agreeingCount(),
+                      cluster.size());
+        bar.show(static_cast<double>(cluster.agreement().agreeingCount()) /
+                     static_cast<double>(cluster.size()),
+                 text);
+    }
+}
+
+int runScript(const SimulateOptions& options, int output, int errors) {
+    auto script = loadScript(options);
+    if (!script) {
+        writeText(errors, "swimscope-node: " + base::printable(script.error()) + "\n");
+        return 2;
+    }
+    script->duration = options.duration.value_or(script->duration);
+    const double cpuBefore = cpuSeconds();
+    sim::Cluster cluster(script->cluster);
+    const auto checker = sim::InvariantChecker::withAllInvariants(script->cluster.node);
+    cluster.setChecker(checker.get());
+    sim::ScriptPlayer player(cluster, *script);
+    if (options.duration || options.converged || !options.script.empty()) {
+        runWithProgress(cluster, script->duration, errors);
+    } else {
+        runUntilConverged(cluster, errors);
+    }
+    player.finish();
+    checker->end(cluster);
+    SimulationResult result = collectResult(cluster);
+    result.cpuSeconds = cpuSeconds() - cpuBefore;
+    result.peakBytes = peakBytes();
+    result.problems = base::english(player.failures());
+    for (const sim::Violation& violation : checker->violations().stored()) {
+        result.problems.push_back(sim::InvariantChecker::describe(cluster.truth(), violation));
+    }
+    return exitCodeAfter(writeText(output, options.json ? resultJson(result) : resultText(result)),
+                         errors, result.problems.empty() ? 0 : 1);
+}
+
+base::Result<sim::SavedRun> loadSavedRun(const std::string& path) {
+    const auto text = base::readTextFile(path, session::kMaxScriptFile);
+    if (!text) {
+        return base::Error{text.error()};
+    }
+    auto run = sim::readRun(*text);
+    if (!run) {
+        return base::Error{base::verbatim(path + ", " + run.error())};
+    }
+    return run;
+}
+
+/// Runs a saved run to its end and compares the hash.
+int replay(const SimulateOptions& options, int output, int errors) {
+    const auto saved = loadSavedRun(options.run);
+    const auto script = saved ? sim::parseSavedScript(*saved) : base::Error{saved.error()};
+    if (!script) {
+        writeText(errors, "swimscope-node: " + base::printable(script.error()) + "\n");
+        return 2;
+    }
+    const double cpuBefore = cpuSeconds();
+    sim::Execution execution(*script, saved->actions);
+    ProgressBar bar(errors);
+    const double total = std::max(base::toSeconds(saved->end.at.time_since_epoch()), 1e-9);
+    constexpr std::uint64_t kEventsPerUpdate = 20'000;
+    while (!execution.advance(sim::RunGoal::at(saved->end), kEventsPerUpdate)) {
+        const double now = base::toSeconds(execution.position().at.time_since_epoch());
+        char text[48];
+        std::snprintf(text, sizeof text, "%.1f of %.1f virtual seconds", now, total);
+        bar.show(now / total, text);
+    }
+    bar.finish();
+    SimulationResult result = collectResult(execution.cluster());
+    result.cpuSeconds = cpuSeconds() - cpuBefore;
+    result.peakBytes = peakBytes();
+    result.problems = base::english(execution.problems());
+    const bool same = result.hash == saved->hash && execution.position() == saved->end;
+    if (!same) {
+        result.problems.push_back("the run was saved with the hash " + hashText(saved->hash) +
+                                  ", which it does not have any more");
+    }
+    std::string text = options.json ? resultJson(result) : resultText(result);
+    text += same && !options.json ? "the saved run came out the same\n" : "";
+    return exitCodeAfter(writeText(output, text), errors, result.problems.empty() ? 0 : 1);
+}
+
+std::string failureText(const sim::ChaosResult& result) {
+    std::string text;
+    for (const std::string& problem : result.problems) {
+        text += "seed " + std::to_string(result.seed) + " failed: " + problem + "\n";
+    }
+    for (const std::string& line : result.scriptLines) {
+        text += "    " + line + "\n";
+    }
+    return text + "again: " + result.reproCommand() + "\n";
+}
+
+int runAdversaries(const SimulateOptions& options, int output, int errors) {
+    const std::uint64_t first = options.seed.value_or(1);
+    ProgressBar bar(errors);
+    SimulationResult total;
+    total.seed = first;
+    std::size_t failed = 0;
+    for (std::size_t i = 0; i < options.runs; ++i) {
+        const sim::ChaosResult result = sim::ChaosRunner(first + i).run();
+        total.nodes = result.nodes;
+        total.hash = total.hash * 31 + result.hash;
+        total.virtualSeconds += base::toSeconds(result.virtualTime);
+        if (!result.ok()) {
+            ++failed;
+            bar.finish();
+            writeText(output, failureText(result));
+            total.problems.push_back("seed " + std::to_string(result.seed));
+        }
+        bar.show(static_cast<double>(i + 1) / static_cast<double>(options.runs),
+                 std::to_string(i + 1) + " of " + std::to_string(options.runs) + " seeds");
+    }
+    bar.finish();
+    total.cpuSeconds = cpuSeconds();
+    total.peakBytes = peakBytes();
+    const std::string text =
+        options.json
+            ? resultJson(total)
+            : "seeds " + std::to_string(first) + " to " + std::to_string(first + options.runs - 1) +
+                  ": " + std::to_string(failed) + " failed, hash " + hashText(total.hash) + "\n";
+    return exitCodeAfter(writeText(output, text), errors, failed == 0 ? 0 : 1);
+}
+
+}  // namespace
+
+int runSimulation(const SimulateOptions& options, int output, int errors) {
+    if (!options.run.empty()) {
+        return replay(options, output, errors);
+    }
+    return options.adversary ? runAdversaries(options, output, errors)
+                             : runScript(options, output, errors);
+}
+
+}  // namespace swimscope::cli

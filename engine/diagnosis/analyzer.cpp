@@ -1,0 +1,647 @@
+#include "engine/diagnosis/analyzer.h"
+
+#include <algorithm>
+#include <iterator>
+#include <optional>
+#include <set>
+#include <span>
+#include <tuple>
+#include <utility>
+
+#include "engine/diagnosis/headline.h"
+#include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/rules/causes/causes.h"
+#include "engine/diagnosis/rules/checks/consistency_checks.h"
+#include "engine/diagnosis/rules/checks/link_findings.h"
+#include "engine/diagnosis/rules/finding_tracker.h"
+#include "engine/diagnosis/state/member_tracker.h"
+#include "engine/diagnosis/state/poll_cadence.h"
+#include "engine/diagnosis/state/serf_lists.h"
+#include "engine/diagnosis/state/stale_self_entries.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// The table of an observer that has not answered for so long is not worth its memory.
+constexpr base::Duration kStaleViewRetention = 10min;
+/// Rings are read again after this.
+constexpr base::Duration kRingRefreshInterval = 1s;
+/// Who answered under our own name is there for so long.
+constexpr base::Duration kNameConflictTtl = 5s;
+/// Without a new event, what depends on time alone is looked at again after this.
+constexpr base::Duration kReevaluateInterval = 1s;
+
+MemberTracker::Topology classifyTopology(const Partitions& partitions) {
+    return !partitions.isPartitioned()        ? MemberTracker::Topology::Connected
+           : partitions.areSeparateClusters() ? MemberTracker::Topology::SeparateClusters
+                                              : MemberTracker::Topology::Partitioned;
+}
+
+}  // namespace
+
+struct Analyzer::Impl {
+    ViewMatrix matrix;
+    ReachabilityTracker reachability;
+    SerfLists serf;
+    /// By the last member that told them: all hold the same in a moment.
+    RingMembership rings;
+    std::optional<base::Instant> ringsReadAt;
+    std::vector<apps::UndecodedPart> undecodedRingParts;
+    AppStateMap states;
+    SuspicionTracker suspicions;
+    AddressHistory names;
+    LinkFindings links;
+    ConsistencyChecks checks;
+    PollCadence cadence;
+    MemberTracker tracker;
+    FindingTracker findingTracker;
+    std::string self;
+    StaleSelfEntries staleSelfEntries;
+    /// Where others hold our own name to be, and when somebody answered under it last.
+    base::Endpoint nameHolder;
+    std::optional<base::Instant> nameConflictSeenAt;
+    /// Members were asked in vain to ping us.
+    bool inboundUdpBlocked = false;
+    MemberTracker::Topology topology = MemberTracker::Topology::Connected;
+
+    bool dirty = false;
+    /// The last time in which things could begin without being seen: until everybody was asked
+    /// once, and while nobody answered.
+    struct {
+        base::Instant from = base::Instant::max();
+        base::Instant until{};
+        bool isOpen = true;
+    } coverageGap;
+    ClusterStatusRef status;
+    std::vector<Symptom> symptoms;
+    std::vector<Change> changes;
+    base::Instant wallInstant{};
+    std::chrono::system_clock::time_point wallTime;
+
+    void handle(base::Instant, const poller::FetchSucceeded& event);
+    void handle(base::Instant now, const poller::FetchFailed& event) {
+        poller::FetchFailed named = event;
+        if (named.name.empty()) {
+            named.name = tracker.findSoleMemberAt(event.address);
+        }
+        reachability.handleFetchFailure(now, named);
+    }
+    void handle(base::Instant, const poller::PollProgress& event) { cadence.handleProgress(event); }
+    /// Our own node tells its table again and again, and rounds follow each other: of these only
+    /// what is another one afterwards is news.
+    bool isPeriodic(const poller::PollerEvent& event) const {
+        const auto* answered = std::get_if<poller::FetchSucceeded>(&event);
+        return std::holds_alternative<poller::PollProgress>(event) ||
+               (answered != nullptr && answered->view && !self.empty() &&
+                answered->view->observer == self);
+    }
+    std::tuple<std::uint64_t, bool, bool> changeStamp() const {
+        return {matrix.revision(), cadence.isOneShot(), cadence.hasCompletedRound()};
+    }
+    void handle(base::Instant now, const poller::GossipReceived& event) {
+        suspicions.handleGossip(now, event);
+        checks.handle(now, event);
+    }
+    void handle(base::Instant now, const poller::PingCompleted& event) {
+        reachability.handlePing(now, event);
+        checks.handle(event);
+    }
+    void handleJoins(std::span<const swim::Member> members);
+    void handleProbeAck(base::Instant now, const swim::ProbeAnswered& answered);
+    void handleLostProbe(base::Instant now, const std::string& node, bool ackedIndirectly);
+    void handle(base::Instant now, const poller::LinkProbed& event) {
+        links.handleLinkProbe(now, event);
+        checks.handle(event);
+    }
+    void handle(base::Instant now, const poller::ReverseProbeReceived& event) {
+        reachability.handleReverseProbe(now, event);
+        checks.handle(event);
+    }
+    template <typename Other>
+    void handle(base::Instant, const Other&) {}
+
+    /// It may lie before the clock of this run began.
+    base::Instant toInstant(std::chrono::system_clock::time_point wall) const {
+        return wallInstant - std::chrono::duration_cast<base::Duration>(wallTime - wall);
+    }
+    base::Instant freshnessCutoff(base::Instant now) const;
+    void updateResponders(base::Instant now);
+    void dropDuplicateViews();
+    void pruneStaleState(base::Instant now);
+    void updateCoverageGap(base::Instant now);
+    std::optional<base::Instant> connectionLostSince(base::Instant now) const;
+    std::vector<base::Endpoint> unreachableAddresses(base::Instant now) const;
+    std::vector<Finding> collectFindings(const ClusterSnapshot& snapshot,
+                                         const Partitions& partitions);
+    static void addAddressEvidence(const ClusterSnapshot& snapshot, Finding& finding);
+    void evaluate(base::Instant now);
+    void collectChanges(base::Instant now, const ClusterStatus& next);
+};
+
+void Analyzer::Impl::handle(base::Instant, const poller::FetchSucceeded& event) {
+    if (!event.view) {
+        return;
+    }
+    const poller::MemberView& view = *event.view;
+    // That our own node is there says nothing of the network.
+    if (self.empty() || view.observer != self) {
+        reachability.handleView(view);
+        names.handleView(view);
+    }
+    if (!matrix.updateView(event.view)) {
+        return;
+    }
+    suspicions.handleView(matrix, view);
+    // The rings of Loki and the like are large, and all members hold the same.
+    const bool knownRings =
+        view.tcpOnly && ringsReadAt && view.receivedAt < *ringsReadAt + kRingRefreshInterval;
+    const apps::UserState state =
+        knownRings ? apps::UserState() : apps::decodeUserState(view.userState);
+    checks.handleView(view, state);
+    if (const auto* agent = std::get_if<apps::SerfPushPull>(&state)) {
+        serf.handleView(view, *agent);
+    } else if (std::holds_alternative<apps::RingState>(state)) {
+        ringsReadAt = view.receivedAt;
+        rings = RingMembership(view, state);
+        undecodedRingParts = apps::undecodedParts(state, view.userState);
+    }
+    AppStateInfo facts;
+    facts.undecoded = knownRings ? undecodedRingParts : apps::undecodedParts(state, view.userState);
+    if (const auto* replica = std::get_if<apps::AlertmanagerState>(&state)) {
+        facts.product = replica->product;
+    }
+    if (view.partial || (facts.undecoded.empty() && facts.product.empty())) {
+        states.erase(view.observer);
+    } else {
+        states[view.observer] = std::move(facts);
+    }
+}
+
+/// Whoever is back has refuted what stood against it. Those who are new wait for the node's table,
+/// so that thousands are judged once and not with every packet.
+void Analyzer::Impl::handleJoins(std::span<const swim::Member> members) {
+    for (const swim::Member& member : members) {
+        dirty = suspicions.refute(member.name(), member.incarnation) || dirty;
+    }
+}
+
+/// A probe of our own node is a ping of ours like a watcher's: who was reached by others or by
+/// stream has not answered that. It is news unless all were answered before.
+void Analyzer::Impl::handleProbeAck(base::Instant now, const swim::ProbeAnswered& answered) {
+    if (answered.node == self) {
+        // Nobody pings itself.
+        if (nameHolder != base::Endpoint{}) {
+            nameConflictSeenAt = now;
+            dirty = true;
+        }
+        return;
+    }
+    if (answered.rtt) {
+        const Reachability* reach = reachability.find(answered.node);
+        dirty = dirty || !reach || reach->lostBits != 0;
+        return handle(now,
+                      poller::PingCompleted{answered.node, {}, answered.rtt, answered.payload});
+    }
+    if (answered.kind == swim::ProbeKind::Stream) {
+        poller::PingCompleted byStream{answered.node, {}, base::Duration::zero(), {}};
+        byStream.viaTcp = true;
+        reachability.handlePing(now, byStream);
+    }
+    handleLostProbe(now, answered.node, answered.kind == swim::ProbeKind::Indirect);
+}
+
+void Analyzer::Impl::handleLostProbe(base::Instant now, const std::string& node,
+                                     bool ackedIndirectly) {
+    const auto localColumn = matrix.findObserver(self);
+    const poller::ViewRow* row = localColumn ? matrix.view(*localColumn)->find(node) : nullptr;
+    const poller::PingCompleted lost{
+        node, row ? row->identity->address() : base::Endpoint{}, std::nullopt, {}};
+    ackedIndirectly ? reachability.handleIndirectAck(now, lost)
+                    : reachability.handlePing(now, lost);
+    dirty = true;
+}
+
+/// Answers of before this are history. Where nobody looks again by itself, what was read together
+/// stands together.
+base::Instant Analyzer::Impl::freshnessCutoff(base::Instant now) const {
+    if (const auto timeout = cadence.staleAfter()) {
+        return std::max(now - *timeout, cadence.awakeSince());
+    }
+    base::Instant newest{};
+    for (const auto& entry : reachability.all()) {
+        newest = std::max(newest, entry.second.fetchedAt.value_or(base::Instant{}));
+    }
+    return std::max(newest - PollCadence::kOneShotWindow, cadence.awakeSince());
+}
+
+void Analyzer::Impl::updateResponders(base::Instant now) {
+    const base::Instant from = freshnessCutoff(now);
+    const auto responders = reachability.referenceNodes();
+    const bool connectionLost =
+        std::none_of(responders.begin(), responders.end(), [](const auto* responder) {
+            return !responder->second.isSilent() || responder->second.isHostReachable();
+        });
+    bool anyPeerResponds = false;
+    for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
+        const std::string& name = matrix.observers()[i];
+        if (!self.empty() && name == self) {
+            continue;
+        }
+        const Reachability* reach = reachability.find(name);
+        const bool responding = reach && reach->fetchedAt && !reach->isFailing() &&
+                                !reach->isSilent() && *reach->fetchedAt >= from &&
+                                !(connectionLost && reachability.isOnThisHost(*reach));
+        matrix.setResponding(i, responding);
+        anyPeerResponds = anyPeerResponds || responding;
+    }
+    dropDuplicateViews();
+    const auto localColumn = self.empty() ? std::nullopt : matrix.findObserver(self);
+    // When nobody else can be reached, our own node sees its own network fail, and no deaths; and
+    // while it knows nobody, it cannot miss anybody.
+    if (localColumn) {
+        const bool hasPeers = matrix.view(*localColumn)->rows.size() > 1;
+        matrix.setResponding(*localColumn,
+                             hasPeers && (anyPeerResponds || matrix.observers().size() == 1));
+    }
+}
+
+/// An answer that nobody could name, from where a member answers whom we know, is that member's.
+void Analyzer::Impl::dropDuplicateViews() {
+    std::set<base::Endpoint> named;
+    std::vector<base::Endpoint> unnamed;
+    for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
+        const poller::MemberView& view = *matrix.view(i);
+        if (view.observer.empty()) {
+            unnamed.push_back(view.address);
+        } else if (matrix.isResponding(i)) {
+            named.insert(view.address);
+        }
+    }
+    for (const base::Endpoint& address : unnamed) {
+        if (named.contains(address)) {
+            matrix.removeObserver(address.toString());
+        }
+    }
+}
+
+void Analyzer::Impl::updateCoverageGap(base::Instant now) {
+    const bool hasCoverage =
+        cadence.hasCompletedRound() && !cadence.isOneShot() && !connectionLostSince(now);
+    if (coverageGap.isOpen || !hasCoverage) {
+        coverageGap.from = coverageGap.isOpen ? coverageGap.from : now;
+        coverageGap.until = now;
+    }
+    coverageGap.isOpen = !hasCoverage;
+}
+
+void Analyzer::Impl::pruneStaleState(base::Instant now) {
+    std::vector<std::string> old;
+    for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
+        if (!matrix.isResponding(i) && now > matrix.view(i)->receivedAt + kStaleViewRetention) {
+            old.push_back(matrix.observers()[i]);
+        }
+    }
+    const std::vector<std::string> expired = tracker.takeExpired();
+    old.insert(old.end(), expired.begin(), expired.end());
+    for (const std::string& name : old) {
+        matrix.removeObserver(name);
+        serf.remove(name);
+        states.erase(name);
+    }
+    if (!expired.empty()) {
+        matrix.removeMembers(expired);
+        for (const std::string& name : expired) {
+            // Somebody's last table may still list it.
+            if (!matrix.findMember(name)) {
+                reachability.remove(name);
+                tracker.remove(name);
+            }
+        }
+    }
+}
+
+std::optional<base::Instant> Analyzer::Impl::connectionLostSince(base::Instant now) const {
+    const base::Instant from = freshnessCutoff(now);
+    base::Instant last{};
+    for (const ReachabilityTracker::Entry* responder : reachability.referenceNodes()) {
+        const Reachability& reach = responder->second;
+        const auto answer = reach.lastResponse();
+        if (answer && *answer >= from && !reach.isSilent()) {
+            return std::nullopt;
+        }
+        last = std::max(last, answer.value_or(base::Instant{}));
+    }
+    return last == base::Instant{} ? std::nullopt : std::optional(last);
+}
+
+std::vector<base::Endpoint> Analyzer::Impl::unreachableAddresses(base::Instant now) const {
+    const base::Instant from = freshnessCutoff(now);
+    std::vector<base::Endpoint> addresses;
+    for (const auto& [name, reach] : reachability.all()) {
+        if (reach.isFailing() && reach.lastFailureAt >= from && name == reach.address.toString()) {
+            addresses.push_back(reach.address);
+        }
+    }
+    return addresses;
+}
+
+std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snapshot,
+                                                     const Partitions& partitions) {
+    std::vector<Finding> badLinks;
+    links.find(snapshot, partitions, badLinks);
+    suspicions.updateMutualSuspicions(snapshot);
+    const RuleContext context{snapshot, partitions,        suspicions, names,
+                              badLinks, inboundUdpBlocked, self,       staleSelfEntries};
+    Hypotheses hypotheses;
+    proposeAll(context, hypotheses);
+    std::vector<Finding> compared;
+    if (!partitions.areSeparateClusters()) {
+        checks.find(snapshot, partitions.isPartitioned(), compared);
+    }
+    for (Finding& finding : compared) {
+        hypotheses.prove(std::move(finding));
+    }
+    symptoms = collectSymptoms(context);
+    Solution explanation = explain(symptoms, hypotheses.take());
+    std::vector<Finding> plain = reportUnexplained(snapshot, std::move(explanation.unexplained));
+    std::vector<Finding> all = std::move(explanation.findings);
+    std::move(plain.begin(), plain.end(), std::back_inserter(all));
+    if (nameConflictSeenAt && snapshot.now() < *nameConflictSeenAt + kNameConflictTtl) {
+        all.push_back(FindingBuilder(CauseCode::DuplicateName, Severity::Warning, self)
+                          .text(base::phrase("the name {0} is taken by {1}, so nobody lists us",
+                                             self, nameHolder.toString()))
+                          .advice(base::phrase("Join under another name."))
+                          .culprit(self)
+                          .build());
+    }
+    for (Finding& finding : all) {
+        if (finding.evidence.empty()) {
+            addAddressEvidence(snapshot, finding);
+        }
+    }
+    return all;
+}
+
+/// What rests on names alone is found by their addresses.
+void Analyzer::Impl::addAddressEvidence(const ClusterSnapshot& snapshot, Finding& finding) {
+    for (const std::string& name : finding.nodes) {
+        const auto member = snapshot.matrix().findMember(name);
+        if (member && finding.evidence.size() < kMaxEvidenceLines) {
+            finding.evidence.push_back(
+                base::phrase("{0} is at {1}", name, snapshot.status(*member).address().toString()));
+        }
+    }
+}
+
+void Analyzer::Impl::evaluate(base::Instant now) {
+    updateResponders(now);
+    const SerfLists::StatusCounts serfCounts = serf.statusCounts([this](const std::string& agent) {
+        const auto column = matrix.findObserver(agent);
+        return column && matrix.isResponding(*column);
+    });
+    for (const auto& entry : serfCounts) {
+        matrix.addMember(entry.first);
+    }
+    staleSelfEntries.update(matrix);
+    const auto updateVerdicts = [&] {
+        tracker.evaluate({now, freshnessCutoff(now), matrix, reachability, suspicions, serfCounts,
+                          serf.hasData(), rings, states, !cadence.isOneShot(),
+                          cadence.hasCompletedRound(), self, staleSelfEntries, topology});
+    };
+    updateVerdicts();
+    std::optional<ClusterSnapshot> current(std::in_place, now, matrix, tracker, reachability,
+                                           cadence);
+    std::optional<Partitions> groups(std::in_place, *current);
+    // Who is apart from whom decides what is disputed, and nothing else.
+    if (const MemberTracker::Topology found = classifyTopology(*groups); found != topology) {
+        topology = found;
+        updateVerdicts();
+        current.emplace(now, matrix, tracker, reachability, cadence);
+        groups.emplace(*current);
+    }
+    const ClusterSnapshot& snapshot = *current;
+    const Partitions& partitions = *groups;
+    std::vector<Finding> findings = collectFindings(snapshot, partitions);
+    updateCoverageGap(now);
+    for (Finding& finding : findings) {
+        finding.since = finding.since == base::Instant{} ? now : finding.since;
+        finding.sinceIsUpperBound =
+            finding.sinceIsUpperBound ||
+            (finding.since >= coverageGap.from && finding.since <= coverageGap.until);
+    }
+    findingTracker.update(now, std::move(findings));
+
+    auto next = std::make_shared<ClusterStatus>();
+    next->at = now;
+    next->connectionLostSince = connectionLostSince(now);
+    next->members = tracker.members();
+    next->counts = tracker.memberIndex().counts;
+    if (partitions.isPartitioned()) {
+        for (const auto& group : partitions.groups()) {
+            next->partitions.push_back(snapshot.responderNames(group));
+        }
+    }
+    next->findings = findingTracker.findings();
+    next->resolvedFindings = findingTracker.resolved();
+    next->unreachableAddresses = unreachableAddresses(now);
+    next->undecidedUntil = snapshot.recheckAt();
+    matrix.computeSummaries();
+    next->matrix = matrix;
+    next->headline = makeHeadline(*next);
+    collectChanges(now, *next);
+    status = std::move(next);
+    pruneStaleState(now);
+}
+
+void Analyzer::Impl::collectChanges(base::Instant now, const ClusterStatus& next) {
+    const auto add = [this](std::vector<Change> newChanges) {
+        std::move(newChanges.begin(), newChanges.end(), std::back_inserter(changes));
+    };
+    add(tracker.takeChanges());
+    add(findingTracker.takeChanges());
+    const bool wasDisconnected = status && status->connectionLostSince;
+    if (next.connectionLostSince && !wasDisconnected) {
+        changes.push_back({Change::Kind::ConnectionLost,
+                           *next.connectionLostSince,
+                           {},
+                           Severity::Critical,
+                           base::phrase("nobody answers us any more")});
+    } else if (!next.connectionLostSince && wasDisconnected) {
+        changes.push_back({Change::Kind::ConnectionRestored,
+                           now,
+                           {},
+                           Severity::Info,
+                           base::phrase("members answer us again")});
+    }
+}
+
+Analyzer::Analyzer() : m_impl(std::make_unique<Impl>()) {}
+Analyzer::~Analyzer() = default;
+
+bool Analyzer::handle(base::Instant now, const poller::PollerEvent& event) {
+    const auto before = m_impl->changeStamp();
+    std::visit([&](const auto& payload) { m_impl->handle(now, payload); }, event);
+    m_impl->coverageGap.from = std::min(m_impl->coverageGap.from, now);
+    m_impl->dirty = m_impl->dirty || !m_impl->isPeriodic(event) || m_impl->changeStamp() != before;
+    return m_impl->dirty;
+}
+
+bool Analyzer::handle(base::Instant now, const swim::Event& event) {
+    const auto recordGossip = [&](const swim::Member& member, const std::string& from,
+                                  poller::GossipKind kind) {
+        poller::GossipReceived gossip;
+        gossip.kind = kind;
+        gossip.node = member.name();
+        gossip.incarnation = member.incarnation;
+        gossip.from = from;
+        gossip.sender = m_impl->self;
+        m_impl->suspicions.handleGossip(now, gossip);
+        m_impl->dirty = true;
+    };
+    if (const auto* arrived = std::get_if<swim::JoinedBatch>(&event)) {
+        m_impl->handleJoins(arrived->members);
+    } else if (const auto* joined = std::get_if<swim::Joined>(&event)) {
+        m_impl->handleJoins({&joined->member, 1});
+    } else if (const auto* suspected = std::get_if<swim::Suspected>(&event)) {
+        recordGossip(suspected->member, suspected->from, poller::GossipKind::Suspect);
+    } else if (const auto* confirmed = std::get_if<swim::SuspicionConfirmed>(&event)) {
+        recordGossip(confirmed->member, confirmed->from, poller::GossipKind::Suspect);
+    } else if (const auto* died = std::get_if<swim::Died>(&event)) {
+        recordGossip(died->member, died->from, poller::GossipKind::Dead);
+    } else if (const auto* refuted = std::get_if<swim::Refuted>(&event)) {
+        recordGossip(refuted->member, {}, poller::GossipKind::Alive);
+    } else if (const auto* taken = std::get_if<swim::NameTaken>(&event)) {
+        m_impl->nameHolder = taken->holder;
+        m_impl->nameConflictSeenAt.reset();
+        m_impl->dirty = true;
+    } else if (const auto* answered = std::get_if<swim::ProbeAnswered>(&event)) {
+        m_impl->handleProbeAck(now, *answered);
+    } else if (const auto* failed = std::get_if<swim::ProbeFailed>(&event)) {
+        m_impl->handleLostProbe(now, failed->node, /*ackedIndirectly=*/false);
+    }
+    return m_impl->dirty;
+}
+
+void Analyzer::setLocalName(std::string name) {
+    m_impl->self = std::move(name);
+    m_impl->nameHolder = {};
+    m_impl->nameConflictSeenAt.reset();
+    m_impl->dirty = true;
+}
+
+void Analyzer::handleLocalLeave(std::string_view address) {
+    const std::string name = std::exchange(m_impl->self, {});
+    m_impl->matrix.removeObserver(address);
+    m_impl->matrix.removeObserver(name);
+    m_impl->suspicions.removeSuspecter(m_impl->matrix, name);
+    const auto row = m_impl->matrix.findMember(name);
+    const poller::ViewRow* reported = row ? m_impl->matrix.newest(*row) : nullptr;
+    m_impl->reachability.remove(name);
+    if (!reported || reported->identity->address().toString() != address) {
+        m_impl->tracker.remove(name);
+    }
+    if (row && !reported) {
+        // Nobody ever knew us.
+        m_impl->matrix.removeMembers({name});
+    }
+    setLocalName({});
+}
+
+void Analyzer::setInboundUdpReachable(bool reachable) {
+    m_impl->dirty = m_impl->dirty || m_impl->inboundUdpBlocked == reachable;
+    m_impl->inboundUdpBlocked = !reachable;
+}
+
+void Analyzer::addLocalAddresses(const std::vector<base::IpAddress>& addresses) {
+    m_impl->reachability.addLocalAddresses(addresses);
+}
+
+void Analyzer::syncWallClock(base::Instant instant, std::chrono::system_clock::time_point time) {
+    m_impl->wallInstant = instant;
+    m_impl->wallTime = time;
+    m_impl->checks.syncWallClock(instant, time);
+}
+
+void Analyzer::handleWakeUp(base::Instant now) {
+    m_impl->cadence.handleWakeUp(now);
+    m_impl->dirty = true;
+}
+
+bool Analyzer::acknowledge(std::string_view member, bool acknowledged) {
+    m_impl->dirty = true;
+    return m_impl->tracker.acknowledge(member, acknowledged);
+}
+
+ClusterStatusRef Analyzer::evaluate(base::Instant now) {
+    const bool due = !m_impl->status || now >= m_impl->status->at + kReevaluateInterval;
+    if (m_impl->dirty || due) {
+        m_impl->dirty = false;
+        m_impl->evaluate(now);
+    }
+    return m_impl->status;
+}
+
+const std::vector<Symptom>& Analyzer::symptoms() const {
+    return m_impl->symptoms;
+}
+
+std::vector<Change> Analyzer::takeChanges() {
+    return std::exchange(m_impl->changes, {});
+}
+
+std::vector<SuspectedNode> Analyzer::takeSuspectedNodes() {
+    std::vector<SuspectedNode> all;
+    for (std::string& node : m_impl->suspicions.takeChanged()) {
+        std::vector<SuspicionRecord> open = m_impl->suspicions.openSuspicions(node);
+        all.push_back({std::move(node), std::move(open)});
+    }
+    return all;
+}
+
+std::vector<SavedMember> Analyzer::save() const {
+    using std::chrono::duration_cast;
+    using SystemDuration = std::chrono::system_clock::duration;
+    const auto wall = [this](base::Instant instant) {
+        return m_impl->wallTime + duration_cast<SystemDuration>(instant - m_impl->wallInstant);
+    };
+    std::vector<SavedMember> all;
+    for (const MemberStatus& member : m_impl->tracker.members()) {
+        if (!member.isSwimscope() && !(member.acknowledged() && member.reapedSince())) {
+            all.push_back({std::string(member.name()), member.address(), member.verdict(),
+                           wall(member.since()),
+                           wall(member.lastResponse().value_or(member.since())),
+                           member.sinceIsUpperBound()});
+        }
+    }
+    return all;
+}
+
+void Analyzer::restore(base::Instant now, const std::vector<SavedMember>& members) {
+    for (const SavedMember& member : members) {
+        NodeEvaluation status;
+        status.nodeVerdict.verdict = member.verdict;
+        // Whoever was alive may have been away since: nobody was there to see.
+        const bool wasAlive = member.verdict == Verdict::Alive;
+        status.since = wasAlive ? now : m_impl->toInstant(member.since);
+        status.sinceIsUpperBound = wasAlive || member.sinceIsUpperBound;
+        m_impl->tracker.restore(
+            {wire::Identity::create(member.name, member.address, {}, {}), std::move(status)});
+        m_impl->matrix.addMember(member.name);
+    }
+    m_impl->dirty = true;
+}
+
+void Analyzer::setUnconfirmedLeaves(std::vector<UnconfirmedLeave> nodes) {
+    std::vector<StaleSelfEntries::Entry> all;
+    for (UnconfirmedLeave& node : nodes) {
+        const base::Instant ended = m_impl->toInstant(node.node.since);
+        all.push_back({std::move(node), ended});
+    }
+    m_impl->staleSelfEntries.setEntries(std::move(all));
+    m_impl->dirty = true;
+}
+
+}  // namespace swimscope::diagnosis

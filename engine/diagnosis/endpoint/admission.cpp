@@ -1,0 +1,28 @@
+#include "engine/diagnosis/endpoint/admission.h"
+
+#include <string>
+
+#include "engine/apps/member_role.h"
+
+namespace swimscope::diagnosis {
+
+std::optional<base::Phrase> serverOnlyReason(const std::vector<poller::ViewRow>& members) {
+    std::string product;
+    for (const poller::ViewRow& member : members) {
+        const apps::MemberRole role = apps::describeMember(member.identity->meta());
+        if (member.state == poller::ReportedState::Alive && role.product != "Swimscope") {
+            if (!apps::isInServerPool(role, member.name())) {
+                return std::nullopt;
+            }
+            product = role.product;
+        }
+    }
+    if (product.empty()) {
+        return std::nullopt;
+    }
+    return product == "Nomad"
+               ? base::phrase("These are Nomad's servers, and they admit only servers.")
+               : base::phrase("This is Consul's WAN pool: it admits only servers.");
+}
+
+}  // namespace swimscope::diagnosis

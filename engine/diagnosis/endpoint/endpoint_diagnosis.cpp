@@ -1,0 +1,113 @@
+#include "engine/diagnosis/endpoint/endpoint_diagnosis.h"
+
+#include <algorithm>
+
+#include "engine/diagnosis/endpoint/admission.h"
+#include "engine/diagnosis/endpoint/endpoint_causes.h"
+#include "engine/diagnosis/endpoint/endpoint_format.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+int severityRank(const EndpointDiagnosis& finding) {
+    return !finding.healthy() ? (finding.responds ? 2 : 3)
+                              : static_cast<int>(finding.inbound == InboundStatus::Closed);
+}
+
+/// Who neither acknowledges our pings nor sends its own may still hear neither; who gave its table
+/// lives, so that datagrams are lost on the way.
+InboundStatus inboundStatus(const poller::EndpointCheckResult& check) {
+    if (!check.reversePingRequested) {
+        return InboundStatus::NotRequested;
+    }
+    if (check.reversePing.rtt) {
+        return InboundStatus::Open;
+    }
+    const poller::CheckResponse* first = check.find(poller::CheckKind::AsConfigured);
+    const bool read = first != nullptr && first->reply == poller::CheckReply::MemberList;
+    return read && check.reversePing.sent > 0 ? InboundStatus::Closed : InboundStatus::NotMeasured;
+}
+
+base::Phrase formatJoinAdvice(InboundStatus inbound) {
+    switch (inbound) {
+        case InboundStatus::NotRequested:
+            return {};
+        case InboundStatus::NotMeasured:
+            return base::phrase("Whether members can ping this computer is not measured.");
+        case InboundStatus::Open:
+            return base::phrase("It can ping this computer, as members must.");
+        case InboundStatus::Closed:
+            break;
+    }
+    return base::phrase(
+        "It cannot ping this computer: address translation or a firewall is in between. Members "
+        "would accuse us all the time if we joined: read the cluster instead.");
+}
+
+}  // namespace
+
+EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check) {
+    const EndpointSigns signs = collectSigns(check);
+    const EndpointCause* cause = findCause(signs);
+    const EndpointMessage message =
+        cause != nullptr ? cause->describe(check) : describeHealthy(check);
+    EndpointDiagnosis finding;
+    if (cause != nullptr) {
+        finding.cause = cause->code;
+    }
+    finding.responds = !(signs & EndpointSigns{EndpointSign::MemberList, EndpointSign::UdpAck,
+                                               EndpointSign::TcpAck, EndpointSign::Truncated})
+                            .none();
+    if (const poller::CheckResponse* dskit = check.find(poller::CheckKind::Dskit)) {
+        finding.responds = finding.responds || dskit->reply == poller::CheckReply::MemberList;
+    }
+    finding.address = check.address;
+    finding.node = poller::lookUpName(check).name;
+    finding.text = message.text;
+    finding.evidence = formatEvidence(check);
+    if (message.decisiveResponse != nullptr) {
+        finding.bytes = message.decisiveResponse->bytes;
+    }
+    finding.advice = message.advice;
+    finding.inbound = inboundStatus(check);
+    finding.joinAdvice = formatJoinAdvice(finding.inbound);
+    if (const auto restriction = serverOnlyReason(check.memberList);
+        restriction && !finding.joinAdvice.empty()) {
+        finding.joinAdvice = base::phrase("{0} Read it without joining.", *restriction);
+    }
+    if (finding.healthy() && finding.inbound == InboundStatus::Closed) {
+        finding.advice = base::phrase("Let UDP in before you join.");
+    }
+    if (finding.cause == CauseCode::KeyOrder) {
+        finding.key = check.find(poller::CheckKind::OtherKey)->request.key;
+    }
+    return finding;
+}
+
+bool preventsJoin(const EndpointDiagnosis& finding) {
+    switch (finding.cause.value_or(CauseCode::Unreachable)) {
+        case CauseCode::Label:
+        case CauseCode::VersionDiffers:
+        case CauseCode::Http:
+        case CauseCode::Tls:
+        case CauseCode::RpcPort:
+        case CauseCode::OtherTransport:
+        case CauseCode::NoKey:
+        case CauseCode::WrongKey:
+        case CauseCode::NotEncrypted:
+        case CauseCode::NotMemberlist:
+            return true;
+        default:
+            return false;
+    }
+}
+
+const EndpointDiagnosis& worstDiagnosis(const EndpointDiagnoses& findings) {
+    return *std::max_element(findings.begin(), findings.end(),
+                             [](const EndpointDiagnosis& a, const EndpointDiagnosis& b) {
+                                 return severityRank(a) < severityRank(b);
+                             });
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,151 @@
+#include "engine/diagnosis/endpoint/endpoint_format.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/bytes.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+using base::phrase;
+using base::Phrase;
+using poller::CheckKind;
+using poller::CheckReply;
+using poller::CheckResponse;
+using poller::EndpointCheckResult;
+using poller::PingResult;
+
+/// A peer's words as they may be shown: nothing in them moves a terminal's cursor.
+std::string sanitize(std::string_view text) {
+    std::string out;
+    base::BytesView rest = base::asBytes(text);
+    while (!rest.empty()) {
+        const std::size_t length = base::utf8Length(rest);
+        const bool control = rest.front() < 0x20 || rest.front() == 0x7f;
+        if (length == 0) {
+            out += '?';
+        } else if (!control) {
+            out += base::asText(rest.first(length));
+        } else if (!out.empty() && out.back() != ' ') {
+            out += ' ';
+        }
+        rest = rest.subspan(std::max<std::size_t>(length, 1));
+    }
+    while (!out.empty() && out.back() == ' ') {
+        out.pop_back();
+    }
+    return out;
+}
+
+/// An empty one for what is not said.
+Phrase appendDetail(const Phrase& text, const std::string& detail) {
+    return detail.empty() ? text : phrase("{0} ({1})", text, detail);
+}
+
+Phrase formatPushPull(const Phrase& description, const EndpointCheckResult& check) {
+    return check.keys > 0 ? phrase("{0}, encrypted", description)
+                          : phrase("{0}, in the clear", description);
+}
+
+Phrase formatRequest(const poller::CheckRequest& tried, const EndpointCheckResult& check) {
+    switch (tried.kind) {
+        case CheckKind::AsConfigured:
+            return formatPushPull(check.label.empty() ? phrase("an empty push/pull")
+                                                      : phrase("an empty push/pull with label {0}",
+                                                               quoteUntrusted(check.label)),
+                                  check);
+        case CheckKind::OtherKey:
+            return phrase("an empty push/pull, encrypted with key {0} of {1}", tried.key + 1,
+                          check.keys);
+        case CheckKind::Unlabeled:
+            return formatPushPull(phrase("an empty push/pull without a label"), check);
+        case CheckKind::PartialLabel:
+            return phrase("half a label, and later the rest");
+        case CheckKind::Dskit:
+            return phrase("the byte 02 of dskit's transport, then an empty push/pull");
+        case CheckKind::TlsHello:
+            return phrase("a TLS hello");
+        case CheckKind::Ping:
+            return phrase("a stream ping for nobody by name");
+        case CheckKind::NamedPing:
+            break;
+    }
+    return phrase("a stream ping for {0}", quoteUntrusted(tried.targetName));
+}
+
+Phrase formatResponse(const CheckResponse& response) {
+    switch (response.reply) {
+        case CheckReply::NotConnected:
+            return phrase("not connected: {0}", response.detail);
+        case CheckReply::Unresponsive:
+            return phrase("connected, and no byte came within {0}",
+                          base::formatMilliseconds(response.elapsed));
+        case CheckReply::Closed:
+            return appendDetail(phrase("connected, and closed without a byte"), response.detail);
+        case CheckReply::LabelRead:
+            return phrase("connected, and closed when the label was whole");
+        default:
+            break;
+    }
+    const auto prefix =
+        base::BytesView(response.bytes).first(std::min<std::size_t>(response.bytes.size(), 16));
+    return phrase("{0} bytes after {1}, beginning {2}", response.received,
+                  base::formatMilliseconds(response.elapsed), base::toHex(prefix));
+}
+
+void appendPingEvidence(const PingResult& pings, const Phrase& target, std::vector<Phrase>& out) {
+    if (pings.sent == 0) {
+        return;
+    }
+    Phrase result = pings.rtt ? phrase("ack after {0}", base::formatMilliseconds(*pings.rtt))
+                              : appendDetail(phrase("no ack to {0}", pings.sent),
+                                             pings.sendError ? pings.sendError->reason.text() : "");
+    out.push_back(phrase("UDP: ping for {0}: {1}", target, result));
+}
+
+Phrase formatNames(const std::vector<std::string>& names) {
+    std::vector<Phrase> out;
+    for (const std::string& name : names) {
+        out.push_back(base::verbatim(quoteUntrusted(name)));
+    }
+    return base::formatList(std::move(out));
+}
+
+}  // namespace
+
+std::string quoteUntrusted(std::string_view text) {
+    return '\'' + base::truncateText(sanitize(text), 80) + '\'';
+}
+
+std::vector<Phrase> formatEvidence(const EndpointCheckResult& check) {
+    if (check.unresolved) {
+        return {phrase("looked up {0}: {1}", quoteUntrusted(check.target), check.resolveError)};
+    }
+    std::vector<Phrase> out;
+    for (const CheckResponse& response : check.responses) {
+        out.push_back(phrase("TCP {0}: {1}: {2}", response.address.toString(),
+                             formatRequest(response.request, check), formatResponse(response)));
+    }
+    appendPingEvidence(check.unnamedPing, phrase("nobody by name"), out);
+    appendPingEvidence(check.namedPing, base::verbatim(quoteUntrusted(check.pingedName)), out);
+    if (check.reversePing.sent > 0) {
+        out.push_back(check.reversePing.rtt
+                          ? phrase("UDP: asked to ping us at {0}: it did after {1}",
+                                   check.self.toString(),
+                                   base::formatMilliseconds(*check.reversePing.rtt))
+                          : phrase("UDP: asked to ping us at {0}: no ping came to {1} requests",
+                                   check.self.toString(), check.reversePing.sent));
+    }
+    if (check.rows > 0) {
+        Phrase rows = base::counted(check.rows, "{0} row", "{0} rows");
+        out.push_back(check.namesAtAddress.empty()
+                          ? phrase("its table has {0}, none of them at this address", rows)
+                          : phrase("its table has {0}, {1} at this address", rows,
+                                   formatNames(check.namesAtAddress)));
+    }
+    return out;
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,18 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "engine/base/phrase.h"
+#include "engine/poller/doctor/endpoint_check_result.h"
+
+namespace swimscope::diagnosis {
+
+/// Returns untrusted text in single quotes, truncated and without control characters.
+std::string quoteUntrusted(std::string_view text);
+
+/// What was done and what came back, a line each.
+std::vector<base::Phrase> formatEvidence(const poller::EndpointCheckResult& check);
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,156 @@
+#include <algorithm>
+
+#include "engine/apps/member_role.h"
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/rules/causes/causes.h"
+#include "engine/diagnosis/rules/finding_tracker.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// News of a leave needs no longer to be told.
+constexpr base::Duration kLeavePropagationTime = std::chrono::seconds(8);
+
+/// This computer refuses to send to it: that it does not answer says nothing.
+bool isBlockedLocally(const Reachability* reach) {
+    return reach && reach->isFailing() && reach->failureKind == poller::FetchError::Forbidden;
+}
+
+bool isRefusing(const Reachability* reach) {
+    return reach && reach->isRefusing();
+}
+
+/// Its host goes on accepting connections for it: the process is there, and hangs.
+bool isHung(const Reachability* reach) {
+    return reach && reach->isFailing() && reach->failureKind == poller::FetchError::Unresponsive;
+}
+
+Phrase describeDeadNode(const MemberStatus& status, const Reachability* reach, const Tally& tally) {
+    if (isRefusing(reach)) {
+        return phrase("{0} is dead: nothing listens at {1} any more", status.name(),
+                      reach->address.toString());
+    }
+    if (reach && reach->isFailing()) {
+        return phrase("{0} is dead, or cut off from the others and from here", status.name());
+    }
+    if (tally.listed() == 0) {
+        return phrase(
+            "{0} is dead for the others, which have forgotten its address: it could "
+            "not be asked itself",
+            status.name());
+    }
+    return phrase("{0} is dead for all who could tell", status.name());
+}
+
+/// Of whom only a name is left, and of a guest, the others tell what their agents are.
+std::string detectProduct(const ClusterSnapshot& snapshot, const MemberStatus& status) {
+    std::string product = status.isSwimscope() ? std::string() : status.role()->product;
+    for (std::size_t member = 0; member < snapshot.memberCount() && product.empty(); ++member) {
+        const MemberStatus& other = snapshot.status(member);
+        product = other.isSwimscope() ? std::string() : other.role()->product;
+    }
+    return product;
+}
+
+/// Only whoever is proven to be gone may be removed.
+void addAdvice(const ClusterSnapshot& snapshot, const MemberStatus& status,
+               const Reachability* reach, const Tally& tally, FindingBuilder& finding) {
+    const bool isProvenDead = isRefusing(reach) && tally.liveCount() == 0;
+    const std::string command =
+        isProvenDead ? apps::forceLeaveCommand(detectProduct(snapshot, status), status.name(),
+                                               status.role()->datacenter)
+                     : std::string();
+    if (!isProvenDead && isRefusing(reach)) {
+        finding.advice(
+            phrase("Start {0} again, unless it is coming back just now: some list it as a "
+                   "member, so it is too early to remove it.",
+                   status.name()));
+    } else if (!isProvenDead) {
+        finding.advice(
+            phrase("Look whether the host of {0} runs and has its network; silence "
+                   "alone does not prove that it is gone.",
+                   status.name()));
+    } else if (command.empty()) {
+        finding.advice(
+            phrase("Start {0} again; if it is gone for good, nothing needs to be "
+                   "done: the cluster forgets it by itself.",
+                   status.name()));
+    } else {
+        finding
+            .advice(phrase("Start {0} again; if it is gone for good: {1}", status.name(), command))
+            .markAsRemoval();
+    }
+}
+
+/// The others miss it, and nobody here does.
+void noteStaleSelfEntry(const ClusterSnapshot& snapshot, const MemberStatus& status,
+                        const StaleSelfEntries::Entry& entry, Hypotheses& out) {
+    const SavedMember& node = entry.leave.node;
+    const std::string command = apps::forceLeaveCommand(detectProduct(snapshot, status), node.name);
+    FindingBuilder finding(CauseCode::StaleSelfEntry, Severity::Info, node.name);
+    finding.culprit(node.name)
+        .since(entry.exitedAt)
+        .text(phrase("{0} is this computer's own former Swimscope, which ended while nobody "
+                     "could hear its goodbye",
+                     node.name))
+        .evidence(phrase("it was at {0}, and the others see it fail", node.address.toString()))
+        .advice(command.empty()
+                    ? phrase("Join once as {0}, and it says its goodbye; without that the "
+                             "cluster forgets it by itself.",
+                             node.name)
+                    : phrase("Join once as {0}, and it says its goodbye; or remove it: {1}",
+                             node.name, command));
+    if (!command.empty()) {
+        finding.markAsRemoval();
+    }
+    out.note(finding.build());
+}
+
+}  // namespace
+
+void proposeDead(const RuleContext& context, Hypotheses& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    if (!snapshot.isOneShot() && !snapshot.hasCompletedRound()) {
+        return;
+    }
+    const auto& reachability = snapshot.reachability().all();
+    const bool firewalled =
+        std::any_of(reachability.begin(), reachability.end(),
+                    [](const auto& entry) { return isBlockedLocally(&entry.second); });
+    for (const std::size_t member : snapshot.notable()) {
+        const MemberStatus& status = snapshot.status(member);
+        const StaleSelfEntries::Entry* staleEntry = context.staleSelfEntries.find(status.name());
+        if (staleEntry && status.verdict() == Verdict::Dead) {
+            noteStaleSelfEntry(snapshot, status, *staleEntry, out);
+            continue;
+        }
+        const Reachability* reach = snapshot.reachability().find(status.name());
+        const Tally tally = snapshot.matrix().tally(member);
+        // Whom others hold alive may refuse us alone.
+        const bool dead = status.verdict() == Verdict::Dead ||
+                          (status.verdict() != Verdict::Left && isRefusing(reach) && !firewalled &&
+                           tally.liveCount() == 0 &&
+                           (snapshot.isOneShot() ||
+                            snapshot.now() > *reach->failedSince + kLeavePropagationTime));
+        // Its peers may reach their own hosts at that address too, and mark a running node as dead.
+        const bool ambiguous = reach && reach->isFailing() && reach->refusedByThisHost;
+        if (!dead || ambiguous || status.isSwimscope() || isHung(reach) ||
+            mayBeAcrossPartition(context, member) ||
+            (isBlockedLocally(reach) && tally.suspect + tally.dead == 0)) {
+            continue;
+        }
+        FindingBuilder finding(CauseCode::Dead, Severity::Critical, status.name());
+        finding.text(describeDeadNode(status, reach, tally)).culprit(status.name());
+        if (status.verdict() == Verdict::Dead) {
+            finding.since(status.since(), status.sinceIsUpperBound());
+        }
+        for (const SuspicionRecord& suspicion : context.suspicions.openSuspicions(status.name())) {
+            finding.evidence(formatEvidence(suspicion, context.self));
+        }
+        addAdvice(snapshot, status, reach, tally, finding);
+        out.propose(finding.build());
+    }
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,123 @@
+#include <algorithm>
+#include <functional>
+
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/rules/causes/causes.h"
+#include "engine/diagnosis/rules/finding_tracker.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+constexpr std::size_t kManyTargets = 3;
+/// Who fails to reach so many is the cause, and no link between two.
+constexpr std::ptrdiff_t kManyBadLinks = 2;
+/// So many are told although their doubts are over.
+constexpr std::size_t kRepeatThreshold = 2;
+
+/// One of them flaps: it comes back to the others far more often than all the rest, and what it
+/// doubts while it is away others repeat.
+bool involvesFlappingNode(const ClusterSnapshot& snapshot, const FalseSuspecter& suspecter) {
+    std::vector<std::int64_t> recoveries;
+    const auto add = [&](const std::string& name) {
+        const auto member = snapshot.matrix().findMember(name);
+        recoveries.push_back(member ? snapshot.recoveryCount(*member) : 0);
+    };
+    add(suspecter.name);
+    std::for_each(suspecter.targets.begin(), suspecter.targets.end(), add);
+    std::sort(recoveries.begin(), recoveries.end(), std::greater<>());
+    return recoveries[0] > 1 && recoveries[0] > recoveries[1];
+}
+
+/// A victim and one other do not reach each other: whoever passes on that doubt is right.
+bool isExplainedByLink(const RuleContext& context, const FalseSuspecter& suspecter) {
+    const auto pairs = [&](const auto& matches) {
+        return std::count_if(context.badLinks.begin(), context.badLinks.end(),
+                             [&](const Finding& link) {
+                                 return link.nodes.size() == 2 &&
+                                        std::any_of(link.nodes.begin(), link.nodes.end(), matches);
+                             });
+    };
+    return pairs([&](const std::string& end) { return suspecter.targets.contains(end); }) > 0 &&
+           pairs([&](const std::string& end) { return end == suspecter.name; }) < kManyBadLinks;
+}
+
+}  // namespace
+
+bool proposeMutualSuspicions(const RuleContext& context, Hypotheses& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const std::vector<std::string>& targets = context.suspicions.mutuallySuspected();
+    // Links that were measured tell more, and whoever loses our pings too is the one.
+    const auto& reachability = snapshot.reachability().all();
+    if (targets.empty() || !context.badLinks.empty() || snapshot.hasAnyPacketLoss() ||
+        std::any_of(reachability.begin(), reachability.end(),
+                    [](const auto& entry) { return entry.second.isTcpOnly(); })) {
+        return false;
+    }
+    FindingBuilder finding(CauseCode::LinkBroken, Severity::Critical, "cluster");
+    finding
+        .text(phrase("some members do not reach each other: they doubt one another in turn, and "
+                     "all of them answer us"))
+        .evidence(phrase("doubted of late: {0}", formatList(targets, 12)))
+        .advice(phrase("Measure the links: that shows who does not reach whom. Remove nobody."));
+    // The trouble is between them, so that what is said of one alone is told by this.
+    for (const std::string& target : targets) {
+        finding.culprit(target);
+    }
+    // Whoever answers us and is doubted next is so for the same reason.
+    std::vector<std::string> live;
+    for (const std::size_t member : snapshot.notable()) {
+        if (snapshot.isResponding(member)) {
+            live.emplace_back(snapshot.memberName(member));
+        }
+    }
+    out.prove(finding.build(), std::move(live));
+    return true;
+}
+
+void proposeFalseSuspicions(const RuleContext& context, Hypotheses& out) {
+    for (const FalseSuspecter& suspecter :
+         context.suspicions.findFalseSuspecters(context.snapshot)) {
+        const std::string& name = suspecter.name;
+        const auto row = context.snapshot.matrix().findMember(name);
+        if (row && context.snapshot.status(*row).isSwimscope()) {
+            continue;
+        }
+        // A doubt that has just begun may be right, or be refuted; and everybody is wrong once.
+        const bool once = suspecter.openCount == 0 && suspecter.proven.size() < kRepeatThreshold;
+        if (once || (suspecter.proven.empty() && suspecter.targets.size() < kManyTargets)) {
+            continue;
+        }
+        const std::vector<std::string> targets(suspecter.targets.begin(), suspecter.targets.end());
+        // Everybody is wrong once; who is wrong about many is the cause.
+        const bool flaps = involvesFlappingNode(context.snapshot, suspecter);
+        // Whose datagrams are lost doubts others because of that.
+        const Reachability* reach = context.snapshot.reachability().find(name);
+        const bool hasLoss = reach && reach->hasPacketLoss();
+        const bool link = isExplainedByLink(context, suspecter);
+        const bool isRepeated =
+            suspecter.proven.size() >= kRepeatThreshold && !flaps && !hasLoss && !link;
+        const bool many = suspecter.proven.size() >= kManyTargets && !flaps && !hasLoss &&
+                          2 * suspecter.suspicionCount >= suspecter.totalCount;
+        const Severity severity = many                                    ? Severity::Critical
+                                  : isRepeated && suspecter.openCount > 1 ? Severity::Warning
+                                                                          : Severity::Info;
+        FindingBuilder finding(CauseCode::FalseSuspicions, severity, name);
+        finding
+            .text(many ? phrase("{0} doubts members that live: {1} so far", name,
+                                counted(targets.size(), "{0} member", "{0} members"))
+                       : phrase("{0} doubts {1}, and that is wrong: it answers us", name,
+                                formatList(targets)))
+            .evidence(phrase("{0} of {1} began with it", suspecter.suspicionCount,
+                             counted(suspecter.totalCount, "{0} wrong doubt", "{0} wrong doubts")))
+            .evidence(phrase("it doubted {0}", formatList(targets, 12)))
+            .advice(phrase("Look at {0} itself: an overloaded processor, a full receive buffer "
+                           "or its own network make the others seem dead.",
+                           name))
+            .culprit(name)
+            .nodes(targets);
+        isRepeated ? out.prove(finding.build()) : out.propose(finding.build(), link ? 1.0 : 0.0);
+    }
+}
+
+}  // namespace swimscope::diagnosis

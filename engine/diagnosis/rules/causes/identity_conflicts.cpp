@@ -1,0 +1,598 @@
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <set>
+#include <span>
+#include <unordered_set>
+
+#include "engine/base/endpoint_hash.h"
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/rules/addresses.h"
+#include "engine/diagnosis/rules/causes/causes.h"
+#include "engine/diagnosis/rules/finding_tracker.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr base::Duration kNamesWindow = 10min;
+/// Two processes with one name are told so long after both answered.
+constexpr base::Duration kDuplicateNameWindow = 30s;
+/// So many names that are gone from one address are no chance.
+constexpr std::size_t kCrashLoopNames = 3;
+/// Members that come within this came together; and for how long that is told.
+constexpr base::Duration kMergeWindow = 20s;
+constexpr base::Duration kMergeReportTime = 1h;
+constexpr std::size_t kMinMassJoin = 3;
+/// A process may go on for a moment while it leaves.
+constexpr base::Duration kLeaveGrace = 10s;
+/// Who left is asked in every round whether it is really gone.
+constexpr base::Duration kMaxResponseAge = 30s;
+
+bool isLivePeer(const MemberStatus& status) {
+    return status.hasRecord() && !status.isSwimscope() && status.verdict() != Verdict::Dead &&
+           status.verdict() != Verdict::Left;
+}
+
+const MemberStatus* findStatus(const ClusterSnapshot& snapshot, const std::string& name) {
+    const auto member = snapshot.matrix().findMember(name);
+    return member ? &snapshot.status(*member) : nullptr;
+}
+
+/// By its own word, where it can be heard.
+bool advertises(const ClusterSnapshot& snapshot, const std::string& name,
+                const base::Endpoint& address) {
+    const auto member = snapshot.matrix().findMember(name);
+    const auto responder = snapshot.findResponder(name);
+    const poller::ViewRow* selfEntry =
+        member && responder ? snapshot.row(*member, *responder) : nullptr;
+    if (selfEntry) {
+        return selfEntry->identity->address().isSameAddress(address);
+    }
+    return member && snapshot.status(*member).hasRecord() &&
+           snapshot.status(*member).address().isSameAddress(address);
+}
+
+/// More than one name has answered at an address, and they go on doing so in turn.
+void proposeSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory::Entry& record,
+                          Hypotheses& out) {
+    const std::set<std::string> set = record.names();
+    std::vector<std::string> names(set.begin(), set.end());
+    // Whoever has left does not run there any more, and nodes of ours come and go.
+    std::erase_if(names, [&snapshot](const std::string& name) {
+        const MemberStatus* status = findStatus(snapshot, name);
+        return status && (status->isSwimscope() || status->verdict() == Verdict::Left);
+    });
+    if (names.size() < 2) {
+        return;
+    }
+    const std::string address = record.address.toString();
+    const bool balanced = !std::all_of(names.begin(), names.end(), [&](const std::string& name) {
+        return advertises(snapshot, name, record.address);
+    });
+    if (!balanced) {
+        out.prove(makeDuplicateAddressFinding(record.address, names)
+                      .evidence(phrase("they answered there in turn"))
+                      .build());
+        return;
+    }
+    FindingBuilder finding(CauseCode::LoadBalancer, Severity::Info, address);
+    finding.text(phrase("{0} leads to another member each time: {1}", address, formatList(names)))
+        .evidence(phrase("they answered there in turn"))
+        .advice(phrase("It is a load balancer or a name for many: ask each member at its own "
+                       "address to be sure who speaks."));
+    for (const std::string& name : names) {
+        finding.culprit(name);
+    }
+    out.prove(finding.build());
+}
+
+/// Two processes answer to one name, each at an address of its own. Tables that list both tell
+/// more.
+void proposeDuplicateNames(const RuleContext& context, Hypotheses& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    for (const auto& [name, addresses] :
+         context.names.duplicateNames(snapshot.now() - kDuplicateNameWindow)) {
+        std::vector<std::string> addressTexts;
+        for (const base::Endpoint& address : addresses) {
+            addressTexts.push_back(address.toString());
+        }
+        FindingBuilder finding(CauseCode::DuplicateName, Severity::Warning, name);
+        finding
+            .text(phrase("{0} answers at {1}, and calls each its own address: these are several "
+                         "processes with one name",
+                         name, formatList(addressTexts)))
+            .advice(phrase("Give each of them a name of its own."))
+            .culprit(name);
+        out.note(finding.build());
+    }
+}
+
+/// Where nobody is by anybody's word, a member answers that can be asked at its own address too.
+void proposeForwardedAddresses(const ClusterSnapshot& snapshot, std::set<base::Endpoint>& explained,
+                               Hypotheses& out) {
+    const auto& reachability = snapshot.reachability().all();
+    const bool any = std::any_of(reachability.begin(), reachability.end(), [](const auto& entry) {
+        return entry.second.unadvertisedAddress && entry.second.respondsAsAdvertised;
+    });
+    if (!any) {
+        return;
+    }
+    std::set<base::Endpoint> known;
+    for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
+        known.insert(snapshot.status(member).address());
+    }
+    for (const auto& [name, reach] : reachability) {
+        const MemberStatus* status = findStatus(snapshot, name);
+        if (!reach.unadvertisedAddress || !reach.respondsAsAdvertised || !status ||
+            known.contains(*reach.unadvertisedAddress) ||
+            !explained.insert(*reach.unadvertisedAddress).second) {
+            continue;
+        }
+        const std::string address = reach.unadvertisedAddress->toString();
+        FindingBuilder finding(CauseCode::LoadBalancer, Severity::Info, address);
+        finding
+            .text(phrase("{0} is a forward or a load balancer: {1} answers there, and says that "
+                         "it is at {2}",
+                         address, name, status->address().toString()))
+            .advice(phrase("Ask each member at its own address to be sure who speaks."))
+            .culprit(name);
+        out.prove(finding.build());
+    }
+}
+
+/// Of those who stand at one address; "" when that cannot be told. Who answered `last` is there
+/// unless it has gone since, and the one after it may not have been asked yet.
+std::string findCurrentName(const std::string& last,
+                            const std::vector<const MemberStatus*>& members) {
+    std::vector<const MemberStatus*> live;
+    std::copy_if(
+        members.begin(), members.end(), std::back_inserter(live), [](const MemberStatus* member) {
+            return member->verdict() == Verdict::Alive && !member->history()->currentAbsence;
+        });
+    const auto isLast = [&last](const MemberStatus* member) { return member->name() == last; };
+    if (live.empty() || std::any_of(live.begin(), live.end(), isLast)) {
+        return last;
+    }
+    const auto answers = std::find_if(live.begin(), live.end(), [](const MemberStatus* member) {
+        return !member->nodeVerdict().indirect;
+    });
+    return answers != live.end() ? std::string((*answers)->name())
+           : live.size() == 1    ? std::string(live.front()->name())
+                                 : last;
+}
+
+/// Several names stand at one address, and at most one of them answers there: one process after the
+/// other, each under a name of its own.
+void proposeRenamed(const RuleContext& context, const base::Endpoint& address,
+                    const std::vector<const MemberStatus*>& members, Hypotheses& out) {
+    std::vector<std::string> departed;
+    const std::string now = findCurrentName(context.names.lastNameAt(address), members);
+    // Whoever answers elsewhere only says that it is here.
+    std::set<base::Endpoint> answering;
+    for (const MemberStatus* member : members) {
+        const bool answers = member->verdict() == Verdict::Alive &&
+                             !member->nodeVerdict().indirect && !member->history()->currentAbsence;
+        if (answers) {
+            const Reachability* reach = context.snapshot.reachability().find(member->name());
+            answering.insert(reach && reach->fetchedAt ? reach->address : address);
+        }
+    }
+    if (answering.size() > 1) {
+        return;
+    }
+    for (const MemberStatus* member : members) {
+        if (member->name() != now) {
+            departed.emplace_back(member->name());
+        }
+    }
+    const bool loop = departed.size() >= kCrashLoopNames;
+    FindingBuilder finding(loop ? CauseCode::CrashLoop : CauseCode::Restarting,
+                           loop ? Severity::Critical : Severity::Info, address.toString());
+    if (loop) {
+        finding
+            .text(phrase("the process at {0} ends and starts again and again, under a new name "
+                         "each time",
+                         address.toString()))
+            .evidence(phrase("{0} were there and do not answer any more", formatList(departed, 8)))
+            .advice(phrase("Read the log of the process at {0}, and give it a lasting name.",
+                           address.toString()));
+    } else if (now.empty()) {
+        finding
+            .text(phrase("{0} stand at one address, {1}", formatList(departed), address.toString()))
+            .advice(phrase("One of them is probably the other's new name; who does not answer is "
+                           "forgotten by itself."));
+    } else {
+        finding.text(phrase("{0} was started anew as {1}", formatList(departed), now))
+            .evidence(phrase("{0} answers at {1} now", now, address.toString()))
+            .advice(phrase("Nothing needs to be done: the cluster forgets the old name by "
+                           "itself."));
+    }
+    if (!now.empty()) {
+        finding.culprit(now);
+    }
+    out.prove(finding.nodes(departed).build());
+}
+
+/// Members by where they say that they are, where two or more stand at one place.
+void proposeReusedAddresses(const RuleContext& context, const std::set<base::Endpoint>& shared,
+                            Hypotheses& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    std::vector<std::pair<base::Endpoint, const MemberStatus*>> addresses;
+    for (const std::size_t member : snapshot.memberIndex().addressCollisions) {
+        const MemberStatus& status = snapshot.status(member);
+        // Whom only Serf's list names has an address when it was known before.
+        const base::Endpoint address = status.address();
+        const bool hasAddress = address.ip.isV4() || address.ip.isV6();
+        if (hasAddress && !status.isSwimscope() && status.verdict() != Verdict::Left) {
+            addresses.emplace_back(address, &status);
+        }
+    }
+    const auto byAddress = [](const auto& a, const auto& b) { return a.first < b.first; };
+    std::stable_sort(addresses.begin(), addresses.end(), byAddress);
+    for (auto first = addresses.begin(); first != addresses.end();) {
+        const base::Endpoint& address = first->first;
+        std::vector<const MemberStatus*> members;
+        auto next = first;
+        while (++next != addresses.end() && next->first == address) {
+            members.push_back(next->second);
+        }
+        if (!members.empty() && shared.count(address) == 0 && !address.ip.isUnspecified()) {
+            members.insert(members.begin(), first->second);
+            proposeRenamed(context, address, members, out);
+        }
+        first = next;
+    }
+}
+
+/// Each answers where the other says that it is.
+void proposeSwappedAddresses(const RuleContext& context, std::set<base::Endpoint>& explained,
+                             Hypotheses& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    for (const std::size_t member : snapshot.notable()) {
+        const MemberStatus& a = snapshot.status(member);
+        if (!a.hasRecord()) {
+            continue;
+        }
+        const std::string& occupant = context.names.lastNameAt(a.address());
+        if (occupant.empty() || occupant <= a.name()) {
+            continue;
+        }
+        const MemberStatus* b = findStatus(snapshot, occupant);
+        if (!b || !b->hasRecord() || context.names.lastNameAt(b->address()) != a.name()) {
+            continue;
+        }
+        out.prove(makeSwappedAddressFinding(a.name(), b->name(), a.address(), b->address()));
+        explained.insert(a.address());
+        explained.insert(b->address());
+    }
+}
+
+/// Who has come of late, whatever became of it since, and who was there before.
+struct Arrivals {
+    std::vector<const MemberStatus*> newcomers;
+    std::vector<const MemberStatus*> existing;
+    /// Of both, by where they were.
+    std::map<base::Endpoint, std::vector<const MemberStatus*>> departedByAddress;
+
+    explicit Arrivals(const ClusterSnapshot& snapshot) {
+        for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
+            const MemberStatus& status = snapshot.status(member);
+            if (!status.hasRecord() || status.isSwimscope()) {
+                continue;
+            }
+            if (status.joinedAt() && snapshot.now() >= *status.joinedAt() + kMergeReportTime) {
+                continue;
+            }
+            (status.joinedAt() ? newcomers : existing).push_back(&status);
+            if (status.history()->currentAbsence || status.verdict() == Verdict::Left) {
+                departedByAddress[status.address()].push_back(&status);
+            }
+        }
+    }
+
+    /// Those who have gone from where the newcomer is now.
+    std::vector<const MemberStatus*> findPredecessors(const MemberStatus& newcomer) const {
+        const auto record = departedByAddress.find(newcomer.address());
+        std::vector<const MemberStatus*> found;
+        if (record != departedByAddress.end()) {
+            std::copy_if(record->second.begin(), record->second.end(), std::back_inserter(found),
+                         [&](const MemberStatus* candidate) { return candidate != &newcomer; });
+        }
+        return found;
+    }
+    /// So many came together with `first` to places where nobody was: strangers, even if they were
+    /// gone already when we heard of them.
+    std::size_t countForeignNodes(const MemberStatus& first) const {
+        return static_cast<std::size_t>(
+            std::count_if(newcomers.begin(), newcomers.end(), [&](const MemberStatus* candidate) {
+                const auto gap = *candidate->joinedAt() - *first.joinedAt();
+                return gap < kMergeWindow && gap > -kMergeWindow &&
+                       findPredecessors(*candidate).empty();
+            }));
+    }
+};
+
+/// Strangers came at once, and one of them sits where a former member was: two clusters have met.
+/// False when nothing speaks for it.
+bool proposeMerge(const ClusterSnapshot& snapshot, Hypotheses& out) {
+    const auto hasDeparted = [&](std::size_t member) {
+        return snapshot.status(member).history()->currentAbsence ||
+               snapshot.verdict(member) == Verdict::Left;
+    };
+    if (std::none_of(snapshot.notable().begin(), snapshot.notable().end(), hasDeparted) ||
+        !snapshot.memberIndex().hasNewMembers) {
+        return false;
+    }
+    const Arrivals arrivals(snapshot);
+    const MemberStatus* former = nullptr;
+    const MemberStatus* occupant = nullptr;
+    for (const MemberStatus* newcomer : arrivals.newcomers) {
+        const auto before = isLivePeer(*newcomer) ? arrivals.findPredecessors(*newcomer)
+                                                  : std::vector<const MemberStatus*>();
+        // Several, one after the other, are a process that starts anew under other names.
+        if (before.size() == 1 && !before.front()->joinedAt()) {
+            former = before.front();
+            occupant = newcomer;
+        }
+    }
+    if (!occupant) {
+        return false;
+    }
+    std::vector<std::string> residents;
+    for (const MemberStatus* candidate : arrivals.existing) {
+        if (isLivePeer(*candidate)) {
+            residents.emplace_back(candidate->name());
+        }
+    }
+    if (residents.empty()) {
+        return false;
+    }
+    // Who said goodbye was probably started anew under another name, and somebody may have come
+    // beside it.
+    const std::size_t foreignCount = arrivals.countForeignNodes(*occupant);
+    if (foreignCount < (former->history()->currentAbsence ? 1u : 2u)) {
+        return false;
+    }
+    const bool certain = foreignCount > 1;
+    FindingBuilder finding(CauseCode::Merged, certain ? Severity::Critical : Severity::Info,
+                           occupant->name());
+    std::vector<std::string> names;
+    for (const MemberStatus* newcomer : arrivals.newcomers) {
+        const auto gap = *newcomer->joinedAt() - *occupant->joinedAt();
+        if (isLivePeer(*newcomer) && gap < kMergeWindow && gap > -kMergeWindow) {
+            names.emplace_back(newcomer->name());
+            finding.culprit(newcomer->name());
+        }
+    }
+    finding
+        .text(certain ? phrase("two clusters have become one: {0} and {1}", formatList(residents),
+                               formatList(names))
+                      : phrase("two clusters have probably become one: {0} and {1}",
+                               formatList(residents), formatList(names)))
+        .evidence(phrase("they met at {0}, where {1} was and {2} is now",
+                         occupant->address().toString(), former->name(), occupant->name()))
+        .advice(phrase("Check whether all these nodes belong in one cluster. If they do not, set "
+                       "a separate label or gossip key for each cluster."))
+        .since(*occupant->joinedAt())
+        .nodes(residents)
+        .node(former->name());
+    out.prove(finding.build());
+    return true;
+}
+
+/// Blanks beyond ASCII's and characters without a width, as they slip in when a name is copied.
+constexpr std::string_view kInvisibleChars[] = {"\u00a0", "\u00ad", "\u200b", "\u200c", "\u200d",
+                                                "\u200e", "\u200f", "\u2060", "\u3000", "\ufeff"};
+
+/// As DNS and Consul compare names: without case, blanks and what cannot be seen.
+std::string normalizeName(std::string name) {
+    for (const std::string_view invisible : kInvisibleChars) {
+        for (std::size_t at = name.find(invisible); at != std::string::npos;
+             at = name.find(invisible, at)) {
+            name.erase(at, invisible.size());
+        }
+    }
+    std::string plain;
+    for (const char letter : name) {
+        const auto byte = static_cast<unsigned char>(letter);
+        if (byte > ' ' && byte != 0x7f) {
+            plain += byte >= 'A' && byte <= 'Z' ? static_cast<char>(byte + 32) : letter;
+        }
+    }
+    return plain;
+}
+
+/// It answers us, and calls itself left: the process goes on outside of the cluster.
+void proposeLeftButRunning(const ClusterSnapshot& snapshot, Hypotheses& out) {
+    for (const std::size_t member : snapshot.notable()) {
+        const MemberStatus& status = snapshot.status(member);
+        // Whatever the others think of it: who has forgotten its goodbye may take it back from an
+        // old table.
+        const bool reportsLeft = reportsSelfAsLeft(snapshot.matrix(), member);
+        if (status.isSwimscope() || (status.verdict() != Verdict::Left && !reportsLeft)) {
+            continue;
+        }
+        const Reachability* reach = snapshot.reachability().find(status.name());
+        if (!reach || reach->isSilent()) {
+            continue;
+        }
+        // Others heard its goodbye before it was left for all.
+        std::vector<std::size_t> leftReporters = snapshot.observersByState(member).left;
+        if (const auto selfEntry = snapshot.findResponder(status.name());
+            selfEntry && reportsLeft) {
+            leftReporters.push_back(*selfEntry);
+        }
+        base::Instant since = status.verdict() == Verdict::Left ? status.since() : snapshot.now();
+        for (const std::size_t responder : leftReporters) {
+            since = std::min(since, snapshot.since(member, responder));
+        }
+        const base::Instant last = reach->lastResponse().value_or(base::Instant{});
+        const bool answers = last > base::Instant{} && snapshot.now() < last + kMaxResponseAge;
+        if (answers && last <= since + kLeaveGrace) {
+            snapshot.requestRecheck(since + kLeaveGrace);
+        }
+        // Tables from before it may have started anew say nothing of now.
+        const bool current =
+            leftReporters.empty() ||
+            std::any_of(leftReporters.begin(), leftReporters.end(), [&](std::size_t responder) {
+                return snapshot.view(responder).requestedAt > since + kLeaveGrace;
+            });
+        if (!answers || !current || last <= since + kLeaveGrace) {
+            continue;
+        }
+        FindingBuilder finding(CauseCode::LeftButRunning, Severity::Warning, status.name());
+        finding
+            .text(
+                phrase("{0} has left the cluster, and its process goes on running", status.name()))
+            .evidence(phrase("it answers us, and calls itself left"))
+            .advice(phrase("Let {0} join again, or end its process.", status.name()))
+            .culprit(status.name())
+            .since(since);
+        out.prove(finding.build());
+    }
+}
+
+/// Many came at once, and nobody went: probably they were a cluster before.
+void proposeMassJoin(const ClusterSnapshot& snapshot, Hypotheses& out) {
+    if (!snapshot.memberIndex().hasNewMembers) {
+        return;
+    }
+    struct JoinBatch {
+        std::size_t count = 0;
+        /// As many as a finding shows, and beyond them whoever may have a symptom to be explained.
+        std::vector<std::string> names;
+    };
+    std::map<base::Instant, JoinBatch> arrivals;
+    // Asked in order, so that whoever was passed is cut off.
+    std::span<const std::size_t> crowded = snapshot.memberIndex().addressCollisions;
+    std::span<const std::size_t> notable = snapshot.notable();
+    const auto isAmong = [](std::span<const std::size_t>& rest, std::size_t member) {
+        while (!rest.empty() && rest.front() < member) {
+            rest = rest.subspan(1);
+        }
+        return !rest.empty() && rest.front() == member;
+    };
+    std::unordered_set<base::Endpoint, base::EndpointHash> addresses;
+    std::size_t residents = 0;
+    for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
+        const MemberStatus& status = snapshot.status(member);
+        if (status.isSwimscope() || !status.hasRecord()) {
+            continue;
+        }
+        if (!status.joinedAt() || snapshot.now() > *status.joinedAt() + kMergeReportTime) {
+            residents += isLivePeer(status) ? 1 : 0;
+            continue;
+        }
+        auto near = arrivals.lower_bound(*status.joinedAt() - kMergeWindow);
+        if (near == arrivals.end() || near->first > *status.joinedAt() + kMergeWindow) {
+            near = arrivals.emplace(*status.joinedAt(), JoinBatch()).first;
+        }
+        // Several names at one place are one process after the other.
+        if (isAmong(crowded, member) && !addresses.insert(status.address()).second) {
+            continue;
+        }
+        if (++near->second.count <= kMaxFindingNodes || isAmong(notable, member)) {
+            near->second.names.emplace_back(status.name());
+        }
+    }
+    for (const auto& [when, arrived] : arrivals) {
+        if (arrived.count < kMinMassJoin || 4 * arrived.count < residents) {
+            continue;
+        }
+        const std::vector<std::string>& names = arrived.names;
+        FindingBuilder finding(CauseCode::Merged, Severity::Info, names.front());
+        finding
+            .text(phrase(
+                "{0} members came at once: somebody started them, or two clusters have become one",
+                arrived.count))
+            .evidence(phrase("they are {0}", formatList(names, 12, arrived.count)))
+            .advice(phrase("If that was not meant, give each cluster a label or a key of its "
+                           "own."))
+            .since(when)
+            .nodes(names);
+        out.prove(finding.build());
+    }
+}
+
+void proposeSimilarIdentities(const ClusterSnapshot& snapshot, Hypotheses& out) {
+    std::map<std::string, std::vector<std::string>> names;
+    std::map<std::string, std::vector<std::string>> ids;
+    // Most names are plain already, and no two members have one name.
+    for (const std::size_t member : snapshot.memberIndex().ambiguousIdentities) {
+        const MemberStatus& status = snapshot.status(member);
+        if (!snapshot.traits(member).hasNormalizedName) {
+            names[normalizeName(std::string(status.name()))].emplace_back(status.name());
+        }
+        if (!status.role()->nodeId.empty()) {
+            ids[status.role()->nodeId].emplace_back(status.name());
+        }
+    }
+    for (auto& [plain, all] : names) {
+        const MemberStatus* same = findStatus(snapshot, plain);
+        if (same && isLivePeer(*same) && isNormalizedName(plain)) {
+            all.insert(std::upper_bound(all.begin(), all.end(), plain), plain);
+        }
+        if (all.size() < 2 || plain.empty()) {
+            continue;
+        }
+        FindingBuilder finding(CauseCode::SimilarNames, Severity::Warning, plain);
+        finding
+            .text(phrase("the names of {0} differ in case, blanks or invisible characters only",
+                         formatList(all)))
+            .advice(phrase("Check whether these are separate nodes. If they are, set distinct "
+                           "names, because DNS and Consul ignore case."))
+            .nodes(all);
+        out.prove(finding.build());
+    }
+    for (const auto& [id, reporters] : ids) {
+        // A Consul server is NAME in the LAN pool and NAME.DATACENTER in the WAN pool.
+        std::vector<std::string> all = reporters;
+        for (const std::string& name : reporters) {
+            const apps::MemberRole& role = *findStatus(snapshot, name)->role();
+            if (role.product == "Consul" && role.role == "server") {
+                std::erase(all, name + "." + role.datacenter);
+            }
+        }
+        if (all.size() < 2) {
+            continue;
+        }
+        FindingBuilder finding(CauseCode::DuplicateId, Severity::Warning, id);
+        finding.text(phrase("{0} carry the same node ID", formatList(all)))
+            .evidence(phrase("the ID is {0}", base::truncateText(id, 80)))
+            .advice(phrase("Check whether these are separate agents that were started from a "
+                           "copied image or data directory. A renamed agent also keeps its ID. "
+                           "Do not delete the ID of a server: it is the server's Raft identity."))
+            .nodes(all);
+        for (const std::string& name : all) {
+            finding.culprit(name);
+        }
+        out.prove(finding.build());
+    }
+}
+
+}  // namespace
+
+void proposeIdentityConflicts(const RuleContext& context, Hypotheses& out) {
+    std::set<base::Endpoint> explained;
+    proposeSwappedAddresses(context, explained, out);
+    for (const AddressHistory::Entry* record :
+         context.names.sharedAddresses(context.snapshot.now() - kNamesWindow)) {
+        if (record->isAlternating() && explained.insert(record->address).second) {
+            proposeSharedAddress(context.snapshot, *record, out);
+        }
+    }
+    proposeDuplicateNames(context, out);
+    proposeForwardedAddresses(context.snapshot, explained, out);
+    proposeReusedAddresses(context, explained, out);
+    if (!proposeMerge(context.snapshot, out)) {
+        proposeMassJoin(context.snapshot, out);
+    }
+    proposeLeftButRunning(context.snapshot, out);
+    proposeSimilarIdentities(context.snapshot, out);
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,153 @@
+#include <algorithm>
+#include <initializer_list>
+
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/rules/addresses.h"
+#include "engine/diagnosis/rules/causes/causes.h"
+#include "engine/diagnosis/rules/finding_tracker.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// Members whose contact fails now for such a reason.
+std::vector<std::string> nodesFailingWith(const ClusterSnapshot& snapshot,
+                                          std::initializer_list<poller::FetchError> reasons) {
+    std::vector<std::string> names;
+    for (const auto& [name, reach] : snapshot.reachability().all()) {
+        const bool matches =
+            std::find(reasons.begin(), reasons.end(), reach.failureKind) != reasons.end();
+        if (reach.isFailing() && matches && !reach.hasUdpAckSinceFailure()) {
+            names.push_back(name);
+        }
+    }
+    return names;
+}
+
+void proposeLocalFirewall(const ClusterSnapshot& snapshot, Hypotheses& out) {
+    const std::vector<std::string> names =
+        nodesFailingWith(snapshot, {poller::FetchError::Forbidden});
+    if (names.empty()) {
+        return;
+    }
+    FindingBuilder finding(CauseCode::LocalFirewall, Severity::Critical, "");
+    finding
+        .text(phrase("this computer's own firewall does not let us reach {0}", formatList(names)))
+        .evidence(phrase("the system refused to send: {0}",
+                         snapshot.reachability().find(names.front())->failureReason))
+        .advice(phrase("Allow outgoing TCP and UDP to the gossip port in this computer's "
+                       "firewall; the cluster is not to blame."))
+        .nodes(names);
+    out.prove(finding.build());
+}
+
+/// Whoever answers does so with a key that we do not have, and did not before.
+void proposeKeyChange(const ClusterSnapshot& snapshot, Hypotheses& out) {
+    const std::vector<std::string> names =
+        nodesFailingWith(snapshot, {poller::FetchError::KeyMismatch});
+    const auto& all = snapshot.reachability().all();
+    const bool reads = std::any_of(all.begin(), all.end(),
+                                   [](const auto& entry) { return !entry.second.isFailing(); });
+    if (names.empty() || reads) {
+        return;
+    }
+    FindingBuilder finding(CauseCode::WrongKey, Severity::Critical, "");
+    finding.text(phrase("members answer, and none of our keys opens what they say"))
+        .evidence(counted(names.size(), "{0} member answers with another key",
+                          "{0} members answer with another key"))
+        .advice(phrase("The cluster's key has changed: enter the one in use. What is shown is as "
+                       "old as the last answer that we could read."))
+        .nodes(names);
+    out.prove(finding.build());
+}
+
+/// Nobody answers: neither those that did, nor those whose addresses we know.
+void proposeConnectionLost(const ClusterSnapshot& snapshot, Hypotheses& out) {
+    std::vector<std::string> silent;
+    base::Instant last{};
+    for (const ReachabilityTracker::Entry* responder : snapshot.reachability().referenceNodes()) {
+        const auto& [name, reach] = *responder;
+        if (!reach.isFailing() || reach.hasUdpAckSinceFailure() || reach.isHostReachable()) {
+            return;
+        }
+        silent.push_back(name);
+        last = std::max(last, reach.lastResponse().value_or(base::Instant{}));
+    }
+    if (!nodesFailingWith(snapshot, {poller::FetchError::Forbidden}).empty()) {
+        return;
+    }
+    const bool noNetwork = !nodesFailingWith(snapshot, {poller::FetchError::NoNetwork,
+                                                        poller::FetchError::AddressUnavailable})
+                                .empty();
+    if (silent.empty() || (silent.size() < 2 && !noNetwork)) {
+        return;
+    }
+    FindingBuilder finding(CauseCode::ConnectionLost, Severity::Critical, "");
+    finding
+        .text(noNetwork ? phrase("this computer has no network: nobody can be asked")
+                        : phrase("nobody answers us any more: this computer is probably cut off"))
+        .evidence(counted(silent.size(), "{0} member was asked, and none answered",
+                          "{0} members were asked, and none answered"))
+        .advice(phrase("Look at this computer's own network, VPN and firewall first; what is "
+                       "shown is as old as the last answer."))
+        .nodes(silent);
+    if (last != base::Instant{}) {
+        finding.since(last);
+    }
+    out.prove(finding.build());
+}
+
+/// Members that are read, and from whom no ping comes back.
+std::vector<std::string> findTcpOnlyNodes(const RuleContext& context) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    std::vector<std::string> names;
+    for (const std::size_t member : snapshot.notable()) {
+        const MemberStatus& status = snapshot.status(member);
+        const Reachability* reach = snapshot.reachability().find(status.name());
+        if (reach && status.verdict() != Verdict::Left && reach->isTcpOnly() &&
+            !reach->hasAmbiguousAddress() && !hasSharedAddress(snapshot, context.names, member)) {
+            names.emplace_back(status.name());
+        }
+    }
+    return names;
+}
+
+void proposeLocalUdpBlocked(const RuleContext& context, Hypotheses& out) {
+    if (!isLocalUdpBlocked(context)) {
+        return;
+    }
+    const std::vector<std::string> names = findTcpOnlyNodes(context);
+    FindingBuilder finding(CauseCode::UdpBlocked, Severity::Warning, "");
+    finding
+        .text(phrase("members answer over TCP, and no ping passes between them and this "
+                     "computer: UDP is closed between us and the cluster"))
+        .advice(phrase("Open UDP for the gossip port between here and the members, both ways."))
+        .nodes(names);
+    if (!names.empty()) {
+        finding.evidence(phrase("no ping of ours is answered by {0}", formatList(names)));
+    }
+    names.empty() ? out.note(finding.build()) : out.prove(finding.build());
+}
+
+}  // namespace
+
+bool isLocalUdpBlocked(const RuleContext& context) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    std::size_t acking = 0;
+    for (const std::size_t member : snapshot.notable()) {
+        const MemberStatus& status = snapshot.status(member);
+        const Reachability* reach = snapshot.reachability().find(status.name());
+        acking += reach && status.verdict() != Verdict::Left && reach->respondsToPings() ? 1 : 0;
+    }
+    return context.inboundUdpBlocked ||
+           isUdpBlockedLocally(acking, findTcpOnlyNodes(context).size());
+}
+
+void proposeLocalCauses(const RuleContext& context, Hypotheses& out) {
+    proposeLocalFirewall(context.snapshot, out);
+    proposeLocalUdpBlocked(context, out);
+    proposeKeyChange(context.snapshot, out);
+    proposeConnectionLost(context.snapshot, out);
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,334 @@
+#include <algorithm>
+#include <array>
+#include <set>
+
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/rules/causes/causes.h"
+#include "engine/diagnosis/rules/finding_tracker.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Members that die within this time may have one cause.
+constexpr base::Duration kCommonCauseWindow = 60s;
+/// Whoever is cut off has soon lost so many.
+constexpr std::size_t kMinLostPeers = 2;
+
+class StateCounter {
+public:
+    void count(std::optional<poller::ReportedState> reported) {
+        ++m_counts[reported ? 1 + static_cast<std::size_t>(*reported) : 0];
+    }
+    Phrase text() const {
+        std::vector<Phrase> parts;
+        const auto part = [&parts](std::size_t count, const Phrase& description) {
+            if (count > 0) {
+                parts.push_back(phrase("{0} ({1})", description, count));
+            }
+        };
+        part(times(poller::ReportedState::Dead) + times(poller::ReportedState::Unknown),
+             phrase("dead"));
+        part(times(poller::ReportedState::Suspect), phrase("suspect"));
+        part(times(poller::ReportedState::Left), phrase("left"));
+        part(m_counts[0], phrase("not listed"));
+        part(times(poller::ReportedState::Alive), phrase("still alive"));
+        return formatList(std::move(parts));
+    }
+
+private:
+    std::size_t times(poller::ReportedState state) const {
+        return m_counts[1 + static_cast<std::size_t>(state)];
+    }
+
+    /// Not listed, and then by belief.
+    std::array<std::size_t, 2 + static_cast<std::size_t>(poller::ReportedState::Unknown)>
+        m_counts{};
+};
+
+/// What one group says of all the others.
+Phrase formatGroupView(const RuleContext& context, std::size_t group) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const Partitions& partitions = context.partitions;
+    std::vector<std::optional<std::size_t>> peers;
+    for (std::size_t other = 0; other < snapshot.responderCount(); ++other) {
+        if (partitions.groupOf(other) != group) {
+            peers.push_back(snapshot.matrix().findMember(snapshot.responderName(other)));
+        }
+    }
+    StateCounter counter;
+    for (const std::size_t responder : partitions.groups()[group]) {
+        const ViewMatrix::ColumnReader reader = snapshot.columnReader(responder);
+        for (const auto& other : peers) {
+            counter.count(other ? reader.state(*other) : std::nullopt);
+        }
+    }
+    const auto& members = partitions.groups()[group];
+    return plural(members.size(), "{0} says of the others: {1}", "{0} say of the others: {1}",
+                  formatList(snapshot.responderNames(members), 8), counter.text());
+}
+
+FindingBuilder makePartitionFinding(CauseCode cause, const std::string& subject) {
+    FindingBuilder finding(cause, Severity::Critical, subject);
+    finding.advice(
+        phrase("Check the network between the groups. If they belong in one cluster and stay "
+               "apart after the repair, join one node of each group to another group. Do not "
+               "join separate clusters or Consul's LAN and WAN pools."));
+    return finding;
+}
+
+using Groups = std::vector<std::vector<std::size_t>>;
+
+/// The islands, the largest first. Of our own nodes nothing is told: who is there with one of them
+/// alone is there with nobody.
+Groups findPeerGroups(const RuleContext& context) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const auto isPeer = [&](std::size_t responder) {
+        const auto known = snapshot.matrix().findMember(snapshot.responderName(responder));
+        return !(known && snapshot.status(*known).isSwimscope());
+    };
+    Groups groups;
+    for (const auto& group : context.partitions.groups()) {
+        if (std::any_of(group.begin(), group.end(), isPeer)) {
+            groups.push_back(group);
+        }
+    }
+    return groups;
+}
+
+/// A doubt that is refuted at once cuts nobody off, and whoever was restarted has to be heard of.
+bool isDisputedPastTimeout(const ClusterSnapshot& snapshot, std::size_t member) {
+    const auto& since = snapshot.status(member).history()->disputedSince;
+    return since &&
+           (snapshot.isOneShot() || snapshot.now() > *since + ClusterSnapshot::kRefuteTime);
+}
+
+/// It cannot read the others' key, or somebody else answers where it says that it is: that is told
+/// as such, and the others doubt it for that.
+bool hasKeyOrAddressFault(const RuleContext& context, std::size_t member) {
+    const MemberStatus& status = context.snapshot.status(member);
+    const std::string_view there =
+        status.hasRecord() ? context.names.lastNameAt(status.address()) : status.name();
+    return context.snapshot.usesMinorityKey(status.name()) ||
+           (!there.empty() && there != status.name());
+}
+
+/// Nobody knows anybody of the others: whoever asks both asks two clusters.
+void proposeSeparateClusters(const ClusterSnapshot& snapshot, const Groups& groups,
+                             Hypotheses& out) {
+    FindingBuilder finding(CauseCode::Partition, Severity::Info, "cluster");
+    finding.text(phrase("these are {0} clusters that know nothing of each other", groups.size()))
+        .advice(phrase("Look at each of them by itself."));
+    for (const auto& group : groups) {
+        finding.evidence(formatList(snapshot.responderNames(group), 12))
+            .nodes(snapshot.responderNames(group));
+    }
+    out.prove(finding.build());
+}
+
+/// Members of several groups answer us, so their tables prove it. False when what is apart is no
+/// split of theirs.
+bool proposeProvenPartition(const RuleContext& context, Hypotheses& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const Groups groups = findPeerGroups(context);
+    if (groups.size() < 2) {
+        return false;
+    }
+    if (context.partitions.areSeparateClusters()) {
+        proposeSeparateClusters(snapshot, groups, out);
+        return true;
+    }
+    const bool isSingleNode = groups.size() == 2 && groups[1].size() == 1 && groups[0].size() > 1;
+    const std::string isolatedName =
+        isSingleNode ? snapshot.responderName(groups[1][0]) : std::string();
+    const auto member = snapshot.matrix().findMember(isolatedName);
+    if (isSingleNode &&
+        (!member || snapshot.isFlapping(*member) || !isDisputedPastTimeout(snapshot, *member))) {
+        return false;
+    }
+    if (std::all_of(groups[1].begin(), groups[1].end(), [&](std::size_t responder) {
+            const auto row = snapshot.matrix().findMember(snapshot.responderName(responder));
+            return row && hasKeyOrAddressFault(context, *row);
+        })) {
+        return false;
+    }
+    FindingBuilder finding = isSingleNode ? makePartitionFinding(CauseCode::Isolated, isolatedName)
+                                          : makePartitionFinding(CauseCode::Partition, "cluster");
+    std::vector<std::vector<std::string>> named;
+    for (const auto& group : groups) {
+        named.push_back(snapshot.responderNames(group));
+    }
+    finding.text(
+        isSingleNode
+            ? phrase("{0} is cut off: it and the {1} do not hold each other alive, "
+                     "though all of them answer us",
+                     isolatedName,
+                     counted(groups[0].size(), "{0} other observer", "{0} other observers"))
+            : formatPartition(named));
+    for (auto group = named.rbegin(); group != named.rend(); ++group) {
+        finding.nodes(*group);
+    }
+    for (const std::size_t row : snapshot.notable()) {
+        if (mayBeAcrossPartition(context, row)) {
+            finding.node(snapshot.memberName(row));
+        }
+    }
+    for (const auto& group : groups) {
+        finding.evidence(formatGroupView(context, context.partitions.groupOf(group.front())));
+    }
+    out.prove(finding.build());
+    return true;
+}
+
+/// Whoever is cut off alone doubts the others itself, and tells nobody: that others are doubted
+/// elsewhere has another cause.
+bool isOnlyIsolatedNode(const RuleContext& context, const std::string& isolatedName) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const auto selfIndex = snapshot.findResponder(isolatedName);
+    const auto isOther = [&](std::size_t responder) { return responder != selfIndex; };
+    std::size_t suspectedCount = 0;
+    for (const std::size_t member : snapshot.notable()) {
+        const MemberStatus& status = snapshot.status(member);
+        if (status.name() == isolatedName || status.isSwimscope() ||
+            !snapshot.isResponding(member)) {
+            continue;
+        }
+        const ObserversByState sides = snapshot.observersByState(member);
+        suspectedCount +=
+            selfIndex && snapshot.reportedState(member, *selfIndex) != poller::ReportedState::Alive
+                ? 1
+                : 0;
+        if (context.suspicions.firstSuspecter(snapshot, member) != isolatedName &&
+            (std::any_of(sides.suspect.begin(), sides.suspect.end(), isOther) ||
+             std::any_of(sides.dead.begin(), sides.dead.end(), isOther))) {
+            return false;
+        }
+    }
+    return !selfIndex || suspectedCount >= std::min(kMinLostPeers, snapshot.responderCount() - 1);
+}
+
+/// Members that answer us, and that most others hold suspect or dead. One is cut off; several are
+/// the beginning of a split that the tables do not show to its end yet.
+void proposeIsolatedNodes(const RuleContext& context, Hypotheses& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    std::vector<std::string> names;
+    Tally of;
+    for (const std::size_t member : snapshot.notable()) {
+        const MemberStatus& status = snapshot.status(member);
+        const Tally tally = snapshot.matrix().tally(member);
+        if (isDisputedPastTimeout(snapshot, member) && !status.isSwimscope() && tally.all() > 1 &&
+            !snapshot.isFlapping(member) && !hasKeyOrAddressFault(context, member)) {
+            names.emplace_back(status.name());
+            of = tally;
+        }
+    }
+    if (names.size() == 1 && !isOnlyIsolatedNode(context, names.front())) {
+        return;
+    }
+    if (names.size() == 1) {
+        const std::string& name = names.front();
+        FindingBuilder finding(CauseCode::Isolated, Severity::Critical, name);
+        finding
+            .text(phrase("{0} is cut off from the others: it runs and answers us, and {1} of {2} "
+                         "do not hold it alive",
+                         name, of.all() - of.alive, of.all()))
+            .advice(phrase("Look at the network between {0} and the others, UDP first; it runs, "
+                           "so do not remove it.",
+                           name))
+            .culprit(name);
+        out.propose(finding.build());
+    } else if (!names.empty()) {
+        FindingBuilder finding = makePartitionFinding(CauseCode::Partition, "cluster");
+        finding
+            .text(phrase("the cluster is falling apart: {0} answer us, and most others doubt "
+                         "them",
+                         formatList(names, 6)))
+            .nodes(names);
+        out.propose(finding.build());
+    }
+}
+
+/// Its host refuses the connection, or accepts it for a process that says nothing: nothing cuts it
+/// off from here.
+bool isHostUp(const Reachability* reach) {
+    return reach && reach->isFailing() &&
+           (reach->failureKind == poller::FetchError::Refused ||
+            reach->failureKind == poller::FetchError::Unresponsive);
+}
+
+/// Seen from one side only: several died together, and none of their hosts can be reached.
+void proposeOneSidedPartition(const RuleContext& context, Hypotheses& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    std::vector<std::string> departed;
+    std::set<base::Endpoint> addresses;
+    std::size_t withoutAddress = 0;
+    bool allPolled = true;
+    base::Instant first = base::Instant::max();
+    base::Instant last = base::Instant::min();
+    for (const std::size_t member : snapshot.notable()) {
+        const MemberStatus& status = snapshot.status(member);
+        if (status.verdict() != Verdict::Dead || status.isSwimscope()) {
+            continue;
+        }
+        // Of whom memberlist had forgotten when we came nobody knows that they went together.
+        const bool reapedBeforeStart =
+            status.sinceIsUpperBound() && snapshot.matrix().tally(member).listed() == 0;
+        if (reapedBeforeStart || isHostUp(snapshot.reachability().find(status.name()))) {
+            continue;
+        }
+        departed.emplace_back(status.name());
+        const Reachability* reach = snapshot.reachability().find(status.name());
+        allPolled = allPolled && reach && reach->isFailing();
+        // Whom only Serf's list names has no address.
+        const bool hasAddress = status.address().ip.isV4() || status.address().ip.isV6();
+        hasAddress ? void(addresses.insert(status.address())) : void(++withoutAddress);
+        first = std::min(first, status.since());
+        last = std::max(last, status.since());
+    }
+    // Several names at one place were one process after the other.
+    if (addresses.size() + withoutAddress < 2 || last - first > kCommonCauseWindow ||
+        snapshot.responderCount() == 0) {
+        return;
+    }
+    FindingBuilder finding = makePartitionFinding(CauseCode::Partition, "cluster");
+    finding
+        .text(allPolled ? phrase("{0} are gone together: they are cut off from the others and from "
+                                 "here, or dead",
+                                 formatList(departed, 6))
+                        : phrase("{0} are gone together: they are cut off from the others, or dead",
+                                 formatList(departed, 6)))
+        .evidence(allPolled ? phrase("none of their hosts says that its port is closed")
+                  : withoutAddress == 0
+                      ? phrase("they were not asked themselves: a sweep does that")
+                      : phrase("where they are is not known to us, so they were not asked: "
+                               "agents may remember it"))
+        .advice(phrase("Look whether they run: if not, start them again; if they do, find what "
+                       "cuts the network between them and the others."))
+        .nodes(departed);
+    out.propose(finding.build());
+}
+
+}  // namespace
+
+bool mayBeAcrossPartition(const RuleContext& context, std::size_t member) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const MemberStatus& status = snapshot.status(member);
+    const bool hasAddress = status.address().ip.isV4() || status.address().ip.isV6();
+    return context.partitions.isPartitioned() && status.verdict() == Verdict::Dead &&
+           !status.isSwimscope() && hasAddress && !snapshot.reachability().find(status.name());
+}
+
+void proposePartitions(const RuleContext& context, Hypotheses& out) {
+    if (!context.snapshot.isOneShot() && !context.snapshot.hasCompletedRound()) {
+        return;
+    }
+    if (context.partitions.isPartitioned() && proposeProvenPartition(context, out)) {
+        return;
+    }
+    proposeIsolatedNodes(context, out);
+    proposeOneSidedPartition(context, out);
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,287 @@
+#include <algorithm>
+
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/rules/causes/causes.h"
+#include "engine/diagnosis/rules/finding_tracker.h"
+#include "engine/swim/membership/transition.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// The dead are forgotten after this, at the next end of a probe round (protocol.md 5.7): the WAN
+/// profile's time, and a probe interval of the LAN profile for each member.
+constexpr base::Duration kDeadRetention = 60s;
+constexpr base::Duration kProbeInterval = 1s;
+
+std::vector<std::size_t> mergeSorted(std::vector<std::size_t> a,
+                                     const std::vector<std::size_t>& b) {
+    a.insert(a.end(), b.begin(), b.end());
+    std::sort(a.begin(), a.end());
+    return a;
+}
+
+struct StaleEntry {
+    const ClusterSnapshot& snapshot;
+    std::size_t member;
+    std::string name;
+    std::vector<std::size_t> reporters;
+    std::vector<std::size_t> dissenters;
+    /// The highest incarnation that the others hold it dead or left at; nothing when none lists it.
+    std::optional<std::uint32_t> deadIncarnation;
+
+    std::uint32_t incarnation(std::size_t responder) const {
+        return snapshot.row(member, responder)->incarnation;
+    }
+    std::size_t newestReporter() const {
+        return *std::max_element(reporters.begin(), reporters.end(), [this](auto a, auto b) {
+            return incarnation(a) < incarnation(b);
+        });
+    }
+    bool wouldReturn() const {
+        return !deadIncarnation || incarnation(newestReporter()) > *deadIncarnation;
+    }
+};
+
+std::optional<std::uint32_t> highestIncarnation(const ClusterSnapshot& snapshot, std::size_t member,
+                                                const std::vector<std::size_t>& responders) {
+    std::optional<std::uint32_t> found;
+    for (const std::size_t responder : responders) {
+        found = std::max(found.value_or(0), snapshot.row(member, responder)->incarnation);
+    }
+    return found;
+}
+
+Phrase formatMajorityState(const StaleEntry& stale, const ObserversByState& sides) {
+    const std::size_t dissenterCount = stale.dissenters.size();
+    Phrase all = formatObserverCount(sides.all());
+    if (sides.dead.size() >= sides.left.size() && sides.dead.size() >= sides.absent.size()) {
+        return phrase("{0} is held dead by {1} of {2}", stale.name, dissenterCount, all);
+    }
+    return sides.left.size() >= sides.absent.size()
+               ? phrase("{0} has left for {1} of {2}", stale.name, dissenterCount, all)
+               : phrase("{0} is not listed any more by {1} of {2}", stale.name, dissenterCount,
+                        all);
+}
+
+Phrase formatStaleState(const StaleEntry& stale) {
+    const std::size_t newest = stale.newestReporter();
+    Phrase text = phrase("{0} still holds it alive at incarnation {1}",
+                         stale.snapshot.responderName(newest), stale.incarnation(newest));
+    std::vector<std::string> peers;
+    for (const std::size_t reporter : stale.reporters) {
+        if (reporter != newest) {
+            peers.push_back(stale.snapshot.responderName(reporter));
+        }
+    }
+    return peers.empty() ? text
+                         : plural(peers.size(), "{0}, and so does {1}", "{0}, and so do {1}", text,
+                                  formatList(peers));
+}
+
+Phrase formatRevivalRisk(const StaleEntry& stale) {
+    const std::string nodeName = stale.snapshot.responderName(stale.newestReporter());
+    if (!stale.deadIncarnation) {
+        return phrase("{0}'s next table exchange brings it back: nobody else remembers its death",
+                      nodeName);
+    }
+    if (stale.wouldReturn()) {
+        return phrase("{0}'s next table exchange brings it back: its incarnation {1} beats {2}",
+                      nodeName, stale.incarnation(stale.newestReporter()), *stale.deadIncarnation);
+    }
+    return phrase(
+        "{0} cannot bring it back while the others remember its death at incarnation {1}, but can "
+        "once they have forgotten it",
+        nodeName, *stale.deadIncarnation);
+}
+
+Finding makeStaleAliveFinding(const StaleEntry& stale, const ObserversByState& sides) {
+    FindingBuilder finding(CauseCode::StaleMember, Severity::Warning, stale.name);
+    finding.text(phrase("{0}; {1}", formatMajorityState(stale, sides), formatStaleState(stale)));
+    for (const std::size_t reporter : stale.reporters) {
+        const poller::ViewRow& row = *stale.snapshot.row(stale.member, reporter);
+        finding.evidence(formatReport(stale.snapshot.responderName(reporter), row));
+    }
+    finding.evidence(formatRevivalRisk(stale))
+        .advice(phrase("Check why {0} does not receive gossip. Removing {1} on other nodes has "
+                       "no lasting effect while any node lists it as alive.",
+                       stale.snapshot.responderName(stale.newestReporter()), stale.name))
+        .node(stale.name)
+        .nodes(stale.snapshot.responderNames(stale.reporters));
+    return finding.build();
+}
+
+/// The others have forgotten it and these still bury it: harmless, a dead row is never believed.
+Finding makeUnreapedFinding(const ClusterSnapshot& snapshot, std::size_t member,
+                            const ObserversByState& sides) {
+    const std::string_view name = snapshot.memberName(member);
+    const std::vector<std::size_t> reporters = mergeSorted(sides.dead, sides.left);
+    FindingBuilder finding(CauseCode::StaleMember, Severity::Info, name);
+    finding.text(plural(
+        reporters.size(), "{0} is forgotten by {1} of {2}; {3} still lists it as gone",
+        "{0} is forgotten by {1} of {2}; {3} still list it as gone", name, sides.absent.size(),
+        formatObserverCount(sides.all()), formatList(snapshot.responderNames(reporters))));
+    for (const std::size_t reporter : reporters) {
+        finding.evidence(
+            formatReport(snapshot.responderName(reporter), *snapshot.row(member, reporter)));
+    }
+    finding.evidence(phrase("a dead row is never believed by others, so nobody brings it back"))
+        .advice(phrase("Nothing needs to be done; a probe round that never ends would explain it."))
+        .node(name)
+        .nodes(snapshot.responderNames(reporters));
+    return finding.build();
+}
+
+bool findUnreaped(const ClusterSnapshot& snapshot, std::size_t member,
+                  const ObserversByState& sides, std::vector<Finding>& out) {
+    const std::vector<std::size_t> reporters = mergeSorted(sides.dead, sides.left);
+    const base::Duration timeout =
+        kDeadRetention + 2 * kProbeInterval * static_cast<int>(snapshot.memberCount());
+    const bool settled = std::any_of(reporters.begin(), reporters.end(), [&](std::size_t reporter) {
+        return snapshot.isPersistentConflict(member, reporter, sides.absent, timeout);
+    });
+    if (settled) {
+        out.push_back(makeUnreapedFinding(snapshot, member, sides));
+    }
+    return settled;
+}
+
+/// Some still hold alive who is gone for most.
+void findStaleAlive(const ClusterSnapshot& snapshot, std::size_t member,
+                    const ObserversByState& sides, std::vector<Finding>& out) {
+    StaleEntry stale{snapshot, member, std::string(snapshot.memberName(member)), {}, {}, {}};
+    stale.dissenters = mergeSorted(mergeSorted(sides.dead, sides.left), sides.absent);
+    stale.deadIncarnation =
+        highestIncarnation(snapshot, member, mergeSorted(sides.dead, sides.left));
+    if (stale.dissenters.size() <= sides.liveCount()) {
+        return;
+    }
+    const base::Duration timeout = sides.absent.size() > sides.dead.size() + sides.left.size()
+                                       ? snapshot.repairTime()
+                                       : snapshot.gossipTime();
+    for (const std::size_t reporter : mergeSorted(sides.alive, sides.suspect)) {
+        if (snapshot.isPersistentConflict(member, reporter, stale.dissenters, timeout)) {
+            stale.reporters.push_back(reporter);
+        }
+    }
+    if (!stale.reporters.empty()) {
+        out.push_back(makeStaleAliveFinding(stale, sides));
+    }
+}
+
+void proposeStaleEntry(const ClusterSnapshot& snapshot, std::size_t member,
+                       const ObserversByState& sides, Hypotheses& out) {
+    std::vector<Finding> found;
+    if (sides.liveCount() == 0) {
+        if (sides.absent.size() > sides.listed()) {
+            findUnreaped(snapshot, member, sides, found);
+        }
+    } else {
+        findStaleAlive(snapshot, member, sides, found);
+    }
+    for (Finding& finding : found) {
+        out.propose(std::move(finding),
+                    std::vector<std::string>{std::string(snapshot.memberName(member))});
+    }
+}
+
+/// It lives, and some hold it dead at an incarnation that it has not reached: it never heard of the
+/// accusation, and refutes nothing.
+void proposeStaleIncarnation(const ClusterSnapshot& snapshot, std::size_t member,
+                             const ObserversByState& sides, Hypotheses& out) {
+    std::vector<std::size_t> reporters;
+    std::uint32_t incarnation = 0;
+    for (const std::size_t responder : mergeSorted(sides.dead, sides.suspect)) {
+        const poller::ViewRow& row = *snapshot.row(member, responder);
+        if (row.incarnation > sides.selfRow->incarnation) {
+            reporters.push_back(responder);
+            incarnation = std::max(incarnation, row.incarnation);
+        }
+    }
+    if (reporters.empty()) {
+        return;
+    }
+    const base::Instant due = snapshot.since(member, reporters.front()) + snapshot.gossipTime();
+    if (snapshot.view(reporters.front()).requestedAt < due) {
+        snapshot.requestRecheck(due);
+        return;
+    }
+    const std::string_view name = snapshot.memberName(member);
+    FindingBuilder finding(CauseCode::StaleIncarnation, Severity::Warning, name);
+    finding
+        .text(plural(reporters.size(),
+                     "{0} is dead for {1} at incarnation {2} and lives at {3}: it never learnt of "
+                     "the accusation",
+                     "{0} is dead for {1} at incarnation {2} and lives at {3}: it never learnt of "
+                     "the accusation",
+                     name, formatList(snapshot.responderNames(reporters)), incarnation,
+                     sides.selfRow->incarnation))
+        .advice(
+            incarnation == swim::kMaxIncarnation
+                ? phrase("No refutation is possible: there is no higher incarnation. Restart {0} "
+                         "once the others have forgotten it, which takes about a minute.",
+                         name)
+                : phrase("Let {0} join {1}: it then hears of its death and refutes it.", name,
+                         snapshot.responderName(reporters.front())))
+        .culprit(name)
+        .nodes(snapshot.responderNames(reporters));
+    out.propose(finding.build());
+}
+
+/// A new machine under the name of a dead one: who knows the old address refuses the new one until
+/// it has forgotten the old (protocol.md 4.4). False when it is no such thing.
+bool proposeReplacedHost(const ClusterSnapshot& snapshot, std::size_t member,
+                         const ObserversByState& sides, Hypotheses& out) {
+    const base::Endpoint address = sides.selfRow->identity->address();
+    const auto selfIndex = snapshot.findResponder(snapshot.memberName(member));
+    std::vector<std::size_t> reporters;
+    // Behind a translation of addresses it only says that it is there.
+    if (!selfIndex || !snapshot.view(*selfIndex).address.isSameAddress(address)) {
+        return false;
+    }
+    for (const std::size_t responder : sides.dead) {
+        if (!snapshot.row(member, responder)->identity->address().isSameAddress(address)) {
+            reporters.push_back(responder);
+        }
+    }
+    if (reporters.empty()) {
+        return false;
+    }
+    const std::string_view name = snapshot.memberName(member);
+    const std::string before =
+        snapshot.row(member, reporters.front())->identity->address().toString();
+    FindingBuilder finding(CauseCode::DuplicateName, Severity::Warning, name);
+    finding
+        .text(phrase("{0} runs at {1}, and {2} refuse it there: they still know its name at {3}, "
+                     "where it is dead",
+                     name, address.toString(), formatObserverCount(reporters.size()), before))
+        .advice(phrase("Wait: they forget the old address within a minute or so."))
+        .culprit(name)
+        .nodes(snapshot.responderNames(reporters));
+    out.propose(finding.build());
+    return true;
+}
+
+}  // namespace
+
+void proposeStaleMembers(const RuleContext& context, Hypotheses& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    for (const std::size_t member : snapshot.notable()) {
+        const Tally tally = snapshot.matrix().tally(member);
+        if (tally.alive == tally.all() || snapshot.status(member).isSwimscope()) {
+            continue;
+        }
+        const ObserversByState sides = snapshot.observersByState(member);
+        if (sides.selfRow) {
+            if (!proposeReplacedHost(snapshot, member, sides, out)) {
+                proposeStaleIncarnation(snapshot, member, sides, out);
+            }
+        } else if (!snapshot.isResponding(member)) {
+            proposeStaleEntry(snapshot, member, sides, out);
+        }
+    }
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,129 @@
+#include <bit>
+
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/rules/addresses.h"
+#include "engine/diagnosis/rules/causes/causes.h"
+#include "engine/diagnosis/rules/finding_tracker.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// Whoever was asked twice in vain.
+constexpr base::Duration kTwoPollsTime = std::chrono::seconds(5);
+
+/// It accepts a stream and gives nothing, or the way to its port is closed for streams.
+bool acceptsWithoutReply(const Reachability& reach) {
+    return reach.failureKind == poller::FetchError::Unresponsive ||
+           reach.failureKind == poller::FetchError::Closed;
+}
+
+/// It answers pings by datagram, and its table cannot be read.
+void proposeUdpOnly(std::string_view name, const Reachability& reach, Hypotheses& out) {
+    if (acceptsWithoutReply(reach)) {
+        FindingBuilder finding(CauseCode::FdExhaustion, Severity::Warning, name);
+        finding
+            .text(phrase("{0} lives and takes no streams: it has probably no file handles left",
+                         name))
+            .evidence(phrase("it answers pings, and says nothing to whoever connects"))
+            .advice(phrase(
+                "Check the open files of {0} and their limit (ls /proc/PID/fd, /proc/PID/limits). "
+                "If the limit is reached, look for a leak or raise the limit.",
+                name))
+            .culprit(name);
+        return out.propose(finding.build());
+    }
+    if (reach.failureKind != poller::FetchError::TimedOut &&
+        reach.failureKind != poller::FetchError::Unreachable &&
+        reach.failureKind != poller::FetchError::Refused) {
+        return;
+    }
+    FindingBuilder finding(CauseCode::TcpBlocked, Severity::Warning, name);
+    finding
+        .text(phrase("{0} is pinged, but no table passes: TCP to {1} is blocked", name,
+                     reach.address.toString()))
+        .evidence(phrase("it answers pings by UDP"))
+        .advice(phrase("Open TCP for the gossip port of {0}: without it nobody exchanges tables "
+                       "with it, and what gossip misses is never repaired.",
+                       name))
+        .culprit(name);
+    out.propose(finding.build());
+}
+
+/// Its streams pass, and a share of its datagrams does not.
+void proposePacketLoss(std::string_view name, const Reachability& reach, Hypotheses& out) {
+    FindingBuilder finding(CauseCode::PacketLoss, Severity::Warning, name);
+    finding.text(phrase("datagrams to {0} or from it get lost, more than elsewhere", name))
+        .evidence(counted(static_cast<std::size_t>(std::popcount(reach.lostBits)),
+                          "{0} ping of ours was lost of late",
+                          "{0} pings of ours were lost of late"))
+        .advice(phrase("Look at the network card, the link and the load of {0}; others will "
+                       "suspect it now and then.",
+                       name))
+        .culprit(name);
+    out.prove(finding.build());
+}
+
+void proposeHung(const MemberStatus& status, const Reachability& reach, Hypotheses& out) {
+    const std::string_view name = status.name();
+    FindingBuilder finding(CauseCode::Hung, Severity::Critical, name);
+    finding.text(phrase("{0} hangs: its host accepts connections, and nothing in it answers", name))
+        .evidence(reach.consecutiveLosses > 0 ? phrase("neither a stream nor a ping is answered")
+                                              : phrase("its streams are accepted and stay silent"))
+        .advice(phrase(
+            "Check whether the process of {0} is stopped, swapped out or blocked, or whether a "
+            "proxy accepts its connections. Do not remove the node: it may still be running.",
+            name))
+        .culprit(name);
+    out.propose(finding.build());
+}
+
+void proposeGossipStalled(std::string_view name, Hypotheses& out) {
+    FindingBuilder finding(CauseCode::GossipStalled, Severity::Critical, name);
+    finding.text(phrase("{0} runs, but its gossip stands still: it never gives its table", name))
+        .evidence(phrase("it answers a ping by stream, and nothing else on a stream"))
+        .advice(phrase("Check the log and a thread dump of {0} for a blocked event handler or "
+                       "delegate. A restart is needed only if the handler stays blocked.",
+                       name))
+        .culprit(name);
+    out.propose(finding.build());
+}
+
+}  // namespace
+
+void proposeUnresponsive(const RuleContext& context, Hypotheses& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const bool localUdpBlocked = isLocalUdpBlocked(context);
+    for (const std::size_t member : snapshot.notable()) {
+        const MemberStatus& status = snapshot.status(member);
+        const Reachability* reach = snapshot.reachability().find(status.name());
+        if (!reach || status.verdict() == Verdict::Left) {
+            continue;
+        }
+        const bool hasLoss = reach->hasPacketLoss();
+        const bool isAmbiguous =
+            reach->hasAmbiguousAddress() ||
+            ((hasLoss || reach->isTcpOnly()) && hasSharedAddress(snapshot, context.names, member));
+        // One answer that does not come is none.
+        const bool isPersistent =
+            snapshot.isOneShot() || (reach->failures > (reach->hasRecentLoss() ? 3u : 1u) &&
+                                     snapshot.now() > *reach->failedSince + kTwoPollsTime);
+        if (!isAmbiguous && hasLoss) {
+            proposePacketLoss(status.name(), *reach, out);
+        } else if (isPersistent && reach->hasTcpAckSinceFailure() && acceptsWithoutReply(*reach) &&
+                   (snapshot.isOneShot() || reach->failuresAfterTcpAck > 0)) {
+            proposeGossipStalled(status.name(), out);
+        } else if (reach->hasUdpAckSinceFailure() &&
+                   (snapshot.isOneShot() ||
+                    reach->failuresAfterUdpAck > (reach->hasRecentLoss() ? 3u : 0u))) {
+            proposeUdpOnly(status.name(), *reach, out);
+        } else if (isPersistent && reach->isFailing() &&
+                   reach->failureKind == poller::FetchError::Unresponsive) {
+            proposeHung(status, *reach, out);
+        } else if (!isAmbiguous && reach->isTcpOnly() && !localUdpBlocked) {
+            out.prove(makeUdpBlockedFinding(status.name()).build());
+        }
+    }
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,278 @@
+#include "engine/diagnosis/rules/checks/address_findings.h"
+
+#include <algorithm>
+#include <set>
+
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/rules/addresses.h"
+#include "engine/diagnosis/rules/finding_tracker.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// How long an address that gossip gave is compared with the tables.
+constexpr base::Duration kGossipedAddressTtl = 2min;
+constexpr std::size_t kMinMismatches = 2;
+
+bool isUndialable(const base::Endpoint& address) {
+    return address.ip.empty() || address.ip.isUnspecified();
+}
+
+void reportAddressConflict(std::string_view name, const std::vector<ReportedAddress>& addresses,
+                           std::vector<Finding>& out) {
+    FindingBuilder finding(CauseCode::DuplicateName, Severity::Warning, name);
+    finding
+        .text(phrase("{0} is at {1} for {2}, but at {3} for {4}", name,
+                     addresses[0].address.toString(), addresses[0].formatSources(2),
+                     addresses[1].address.toString(), addresses[1].formatSources(2)))
+        .advice(
+            phrase("Two members share the name, or one moved and some have not forgotten its old "
+                   "place: give one of them another name if both run."))
+        .node(name);
+    for (const ReportedAddress& candidate : addresses) {
+        finding
+            .evidence(phrase("{0}: {1}", candidate.address.toString(), candidate.formatSources(12)))
+            .nodes(candidate.reporters);
+    }
+    out.push_back(finding.build());
+}
+
+/// It answers where the others know it to be, and says that it is somewhere else.
+void reportAdvertiseMismatch(std::string_view name, const base::Endpoint& advertised,
+                             const base::Endpoint& answers, std::vector<Finding>& out) {
+    FindingBuilder finding(CauseCode::BehindNat, Severity::Warning, name);
+    finding
+        .text(phrase("{0} is at {1}, and says that it is at {2}", name, answers.toString(),
+                     advertised.toString()))
+        .advice(phrase("A translation of addresses is in the way, or the advertise address of "
+                       "{0} is wrong: whoever meets it anew looks for it at {1}.",
+                       name, advertised.toString()))
+        .culprit(name);
+    out.push_back(finding.build());
+}
+
+void reportUndialable(std::string_view name, const base::Endpoint& address, bool loopback,
+                      std::vector<Finding>& out) {
+    FindingBuilder finding(CauseCode::BadAdvertiseAddress, Severity::Warning, name);
+    finding
+        .text(loopback
+                  ? phrase("{0} tells everybody that it is at {1}, which is loopback: on another "
+                           "host that is somebody else",
+                           name, address.toString())
+                  : phrase("{0} tells everybody that it is at {1}, which is no address that "
+                           "anybody can dial",
+                           name, address.toString()))
+        .evidence(phrase("the others are at ordinary addresses"))
+        .advice(phrase("Set the advertise address of {0} to one that the others can dial.", name))
+        .node(name);
+    out.push_back(finding.build());
+}
+
+}  // namespace
+
+void AddressFindings::handleGossip(base::Instant now, const poller::GossipReceived& gossip) {
+    if (gossip.kind != poller::GossipKind::Alive || (m_gossipedAddresses.size() >= kMaxTracked &&
+                                                     m_gossipedAddresses.count(gossip.node) == 0)) {
+        return;
+    }
+    m_gossipedAddresses[gossip.node] = GossipedAddress{gossip.address, gossip.sender, now};
+}
+
+void AddressFindings::handleReverseProbe(const poller::ReverseProbeReceived& probe) {
+    if (m_probeSources.size() >= kMaxTracked && m_probeSources.count(probe.node) == 0) {
+        return;
+    }
+    ProbeSource& probeSource = m_probeSources[probe.node];
+    const base::Endpoint source{probe.source.ip.unmapped(), probe.source.port};
+    const bool wrong =
+        probe.advertisedAddress.ip.unmapped() != source.ip || probe.advertisedName != probe.node;
+    const bool same = probeSource.claimed == probe.advertisedAddress &&
+                      probeSource.source.ip == source.ip &&
+                      probeSource.name == probe.advertisedName;
+    probeSource.mismatches = !wrong ? 0 : same ? probeSource.mismatches + 1 : 1;
+    probeSource.claimed = probe.advertisedAddress;
+    probeSource.source = source;
+    probeSource.name = probe.advertisedName;
+}
+
+void AddressFindings::findSourceMismatches(const ClusterSnapshot& snapshot,
+                                           std::vector<Finding>& out) const {
+    std::set<std::string> explained;
+    for (const Finding& finding : out) {
+        if (finding.cause == CauseCode::SwappedAddresses ||
+            finding.cause == CauseCode::BadAdvertiseAddress ||
+            finding.cause == CauseCode::DuplicateAddress || finding.cause == CauseCode::BehindNat) {
+            explained.insert(finding.nodes.begin(), finding.nodes.end());
+        }
+    }
+    for (const auto& entry : m_probeSources) {
+        const std::string& node = entry.first;
+        const ProbeSource& probeSource = entry.second;
+        const bool taken = std::any_of(snapshot.reachability().all().begin(),
+                                       snapshot.reachability().all().end(), [&](const auto& other) {
+                                           return other.first != node &&
+                                                  other.second.stableAddress == probeSource.claimed;
+                                       });
+        if (probeSource.mismatches < kMinMismatches || explained.contains(node) || taken) {
+            continue;
+        }
+        if (probeSource.name != node && !probeSource.name.empty()) {
+            // One process after the other, under names of their own, is told as that.
+            const auto successor = snapshot.matrix().findMember(probeSource.name);
+            const auto predecessor = snapshot.matrix().findMember(node);
+            if (successor && predecessor &&
+                snapshot.status(*successor).address() == snapshot.status(*predecessor).address()) {
+                continue;
+            }
+            FindingBuilder finding(CauseCode::AnotherName, Severity::Warning, node + "|name");
+            finding.text(phrase("at the address of {0} answers {1}", node, probeSource.name))
+                .evidence(phrase("a ping came from {0} in the name of {1}",
+                                 probeSource.source.toString(), probeSource.name))
+                .advice(phrase("The address was taken over, or is advertised by mistake: look at "
+                               "the advertise addresses of both."))
+                .node(node)
+                .node(probeSource.name);
+            out.push_back(finding.build());
+            continue;
+        }
+        FindingBuilder finding(CauseCode::BehindNat, Severity::Warning, node);
+        finding
+            .text(phrase("packets of {0} come from {1}, though it says that it is at {2}", node,
+                         probeSource.source.toString(), probeSource.claimed.toString()))
+            .evidence(phrase("{0} pings in a row said so", probeSource.mismatches))
+            .advice(phrase(
+                "A translation of addresses is in the way, or its advertise address is wrong; "
+                "the others answer to the address that it says."))
+            .node(node);
+        out.push_back(finding.build());
+    }
+}
+
+void AddressFindings::findAddressConflict(const ClusterSnapshot& snapshot, std::size_t member,
+                                          std::vector<Finding>& out) const {
+    const std::string_view name = snapshot.memberName(member);
+    if (snapshot.matrix().addressDiffers(member)) {
+        const std::vector<ReportedAddress> listedAt = reportedAddresses(snapshot, member);
+        const auto advertised = advertisedAddress(snapshot, member);
+        const Reachability* reach = snapshot.reachability().find(name);
+        // One process has one word about itself, wherever it is asked; two have two.
+        if (listedAt.size() > 1 && advertised && reach && reach->unadvertisedAddress) {
+            return reportAdvertiseMismatch(name, *advertised, *reach->unadvertisedAddress, out);
+        }
+        if (listedAt.size() > 1) {
+            return reportAddressConflict(name, listedAt, out);
+        }
+    }
+    const base::Endpoint address = snapshot.status(member).address();
+    const auto alive = m_gossipedAddresses.find(name);
+    if (alive != m_gossipedAddresses.end() &&
+        snapshot.now() < alive->second.at + kGossipedAddressTtl &&
+        snapshot.now() > alive->second.at + snapshot.gossipTime() &&
+        !alive->second.address.isSameAddress(address)) {
+        // What nobody can dial, and what is another one's, is told by the tables soon.
+        const auto& all = snapshot.reachability().all();
+        const bool taken = std::any_of(all.begin(), all.end(), [&](const auto& other) {
+            return other.first != name && other.second.stableAddress == alive->second.address;
+        });
+        if (taken || alive->second.address.ip.isLoopback()) {
+            return;
+        }
+        if (alive->second.sender == name) {
+            return reportAdvertiseMismatch(name, alive->second.address, address, out);
+        }
+        reportAddressConflict(
+            name,
+            {{address, {}, phrase("the tables")},
+             {alive->second.address, {}, phrase("gossip from {0}", alive->second.sender)}},
+            out);
+    }
+}
+
+/// Of anybody else nothing is known but one address, so that nothing can be compared.
+std::set<std::size_t> AddressFindings::comparableMembers(const ClusterSnapshot& snapshot) const {
+    std::set<std::size_t> members;
+    for (const std::size_t member : snapshot.matrix().differingMembers()) {
+        if (snapshot.matrix().addressDiffers(member)) {
+            members.insert(member);
+        }
+    }
+    const auto add = [&](const std::string& name) {
+        if (const auto member = snapshot.matrix().findMember(name)) {
+            members.insert(*member);
+        }
+    };
+    std::ranges::for_each(snapshot.matrix().observers(), add);
+    for (const auto& entry : m_gossipedAddresses) {
+        add(entry.first);
+    }
+    return members;
+}
+
+void AddressFindings::find(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const {
+    const auto& names = snapshot.matrix().members();
+    const MemberIndex& memberIndex = snapshot.memberIndex();
+    const std::set<std::size_t> compared = comparableMembers(snapshot);
+    const auto findOtherAddresses = [&](std::size_t member) {
+        if (compared.contains(member) && snapshot.verdict(member) != Verdict::Dead &&
+            !snapshot.status(member).isSwimscope() && !findAddressClash(snapshot, member, out)) {
+            findAddressConflict(snapshot, member, out);
+        }
+    };
+    std::set<std::size_t> unusual = compared;
+    unusual.insert(memberIndex.undialableOrAbsent.begin(), memberIndex.undialableOrAbsent.end());
+    std::set<std::size_t> loopback;
+    std::size_t elsewhere =
+        names.size() - memberIndex.undialableOrAbsent.size() - memberIndex.loopbackCount;
+    for (const std::size_t member : unusual) {
+        const MemberTraits& traits = snapshot.traits(member);
+        elsewhere -= traits.isDialable() && !traits.loopback ? 1 : 0;
+        const std::string_view name = names[member];
+        const MemberStatus& status = snapshot.status(member);
+        if (status.verdict() == Verdict::Left || !status.hasRecord()) {
+            continue;
+        }
+        // What nobody can dial is why others hold it dead, so it counts of the dead too.
+        const base::Endpoint listedAt = status.address();
+        const base::Endpoint advertised = advertisedAddress(snapshot, member).value_or(listedAt);
+        if (isUndialable(advertised) || isUndialable(listedAt)) {
+            reportUndialable(name, isUndialable(advertised) ? advertised : listedAt,
+                             /*loopback=*/false, out);
+        } else if (advertised.ip.isLoopback() || listedAt.ip.isLoopback()) {
+            loopback.insert(member);
+        } else {
+            // Whoever came to look says nothing about where the members are.
+            elsewhere += status.verdict() != Verdict::Dead && !status.isSwimscope() ? 1 : 0;
+            findOtherAddresses(member);
+        }
+    }
+    const bool mixed = elsewhere > 0 && memberIndex.loopbackCount > 0;
+    for (std::size_t member = 0; mixed && member < names.size(); ++member) {
+        if (snapshot.traits(member).loopback && !unusual.contains(member)) {
+            loopback.insert(member);
+        }
+    }
+    for (const std::size_t member : loopback) {
+        const bool isObserver = snapshot.matrix().selfColumn(member).has_value();
+        const auto responder = isObserver ? snapshot.findResponder(names[member]) : std::nullopt;
+        const bool polledRemotely = responder &&
+                                    !snapshot.view(*responder).address.ip.isLoopback() &&
+                                    snapshot.responderCount() > 1;
+        if (elsewhere > 0 || polledRemotely) {
+            const auto advertised = advertisedAddress(snapshot, member);
+            reportUndialable(names[member],
+                             advertised && advertised->ip.isLoopback()
+                                 ? *advertised
+                                 : snapshot.status(member).address(),
+                             /*loopback=*/true, out);
+        } else {
+            findOtherAddresses(member);
+        }
+    }
+    findSourceMismatches(snapshot, out);
+}
+
+}  // namespace swimscope::diagnosis

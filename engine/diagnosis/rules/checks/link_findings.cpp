@@ -1,0 +1,457 @@
+#include "engine/diagnosis/rules/checks/link_findings.h"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/rules/finding_tracker.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Rounds in which a pair fails while the way back does not.
+constexpr std::uint32_t kFailuresInARow = 2;
+constexpr std::uint32_t kFailuresIfDelivered = 3;
+/// A round of a usual cluster takes no longer until it comes to the directions.
+constexpr base::Duration kOneWayTestDelay = 30s;
+/// A member without any good link to at least so many others is told once and not link by link.
+constexpr std::size_t kMinFailedPeers = 3;
+/// Where more members were measured, nobody is looked for who reaches both sides of a split.
+constexpr std::size_t kMaxBridgeSearchNodes = 64;
+
+std::string pairKey(const std::string& a, const std::string& b) {
+    return a < b ? a + "|" + b : b + "|" + a;
+}
+
+/// So many links of one member fail by chance, where networks lose a little.
+std::size_t maxRandomFailures(std::size_t links) {
+    const double typical = kNormalLoss * static_cast<double>(links);
+    return static_cast<std::size_t>(1 + typical + 3 * std::sqrt(typical));
+}
+
+}  // namespace
+
+std::optional<std::uint32_t> LinkFindings::findOrAddId(const std::string& name) {
+    if (const auto known = m_ids.find(name); known != m_ids.end()) {
+        return known->second;
+    }
+    if (m_names.size() >= kMaxTracked) {
+        return std::nullopt;
+    }
+    const auto id = static_cast<std::uint32_t>(m_names.size());
+    m_names.push_back(name);
+    m_ids.emplace(name, id);
+    return id;
+}
+
+void LinkFindings::handleLinkProbe(base::Instant now, const poller::LinkProbed& probe) {
+    const auto from = findOrAddId(probe.from);
+    const auto to = findOrAddId(probe.to);
+    if (!from || !to) {
+        return;
+    }
+    if (probe.verdict == poller::LinkProbed::Verdict::HelperUnresponsive) {
+        m_silentHelpers.insert(*from);
+        return;
+    }
+    if (!probe.oneWayDelivered) {
+        m_silentHelpers.erase(*from);
+    }
+    const std::uint64_t key = std::uint64_t{*from} << 32 | *to;
+    if (m_links.size() >= kMaxLinks && m_links.count(key) == 0) {
+        return;
+    }
+    Link& link = m_links[key];
+    link.from = *from;
+    link.to = *to;
+    link.last = now;
+    // What does not even arrive is not answered, whatever was measured before.
+    const bool lost = probe.oneWayDelivered && !*probe.oneWayDelivered;
+    if (probe.verdict == poller::LinkProbed::Verdict::Reachable && !lost) {
+        link.failures = 0;
+        link.delivers.reset();
+        link.hasSucceeded = true;
+        return;
+    }
+    if (link.failures == 0) {
+        link.firstFailure = now;
+    }
+    if (probe.oneWayDelivered) {
+        // Tried because the pair had failed: this is no second failure.
+        link.delivers = probe.oneWayDelivered;
+        link.failures = std::max(link.failures, 1u);
+    } else {
+        // What is known of this direction alone holds until it is tried again.
+        ++link.failures;
+    }
+}
+
+const LinkFindings::Link* LinkFindings::link(std::uint32_t from, std::uint32_t to) const {
+    const auto known = m_links.find(std::uint64_t{from} << 32 | to);
+    return known == m_links.end() ? nullptr : &known->second;
+}
+
+/// The dead reach nobody, and the islands of a split do not reach each other.
+bool LinkFindings::shouldReport(const ClusterSnapshot& snapshot, const Partitions& partitions,
+                                const Link& link) const {
+    for (const std::uint32_t end : {link.from, link.to}) {
+        const auto member = snapshot.matrix().findMember(m_names[end]);
+        const Reachability* reach = snapshot.reachability().find(m_names[end]);
+        if (!member || snapshot.verdict(*member) == Verdict::Dead ||
+            snapshot.verdict(*member) == Verdict::Left || snapshot.usesMinorityKey(m_names[end]) ||
+            (reach && reach->hasAmbiguousAddress())) {
+            return false;
+        }
+        const auto& from = snapshot.status(*member).linksValidFrom();
+        if (from && link.last <= *from) {
+            return false;
+        }
+    }
+    const auto from = snapshot.findResponder(m_names[link.from]);
+    const auto to = snapshot.findResponder(m_names[link.to]);
+    return !from || !to || partitions.groupOf(*from) == partitions.groupOf(*to);
+}
+
+void LinkFindings::find(const ClusterSnapshot& snapshot, const Partitions& partitions,
+                        std::vector<Finding>& out) const {
+    std::vector<const Link*> bad;
+    for (const auto& entry : m_links) {
+        if (entry.second.failures > 0 && shouldReport(snapshot, partitions, entry.second)) {
+            bad.push_back(&entry.second);
+        }
+    }
+    if (!bad.empty() && !partitions.isPartitioned() && findPartition(snapshot, out)) {
+        return;
+    }
+    std::sort(bad.begin(), bad.end(), [this](const Link* a, const Link* b) {
+        const int from = m_names[a->from].compare(m_names[b->from]);
+        return from != 0 ? from < 0 : m_names[a->to] < m_names[b->to];
+    });
+    reportBadLinks(snapshot, bad, out);
+}
+
+/// Members in groups between which nothing passes, though within them it does. Tables need not show
+/// it: whoever reaches several groups, as the one set aside does, carries their gossip across.
+LinkFindings::Groups LinkFindings::findGroups(const ClusterSnapshot& snapshot,
+                                              std::optional<std::uint32_t> excluded) const {
+    std::vector<std::uint32_t> group(m_names.size());
+    std::vector<bool> counts(m_names.size(), false);
+    for (std::uint32_t id = 0; id < m_names.size(); ++id) {
+        const auto member = snapshot.matrix().findMember(m_names[id]);
+        group[id] = id;
+        counts[id] = member && id != excluded && !snapshot.status(*member).isSwimscope() &&
+                     snapshot.verdict(*member) != Verdict::Dead &&
+                     snapshot.verdict(*member) != Verdict::Left;
+    }
+    std::size_t failing = 0;
+    for (const auto& entry : m_links) {
+        const Link& current = entry.second;
+        if (!counts[current.from] || !counts[current.to]) {
+            continue;
+        }
+        if (current.failures > 0) {
+            ++failing;
+        } else if (group[current.from] != group[current.to]) {
+            const std::uint32_t old = group[current.to];
+            std::replace(group.begin(), group.end(), old, group[current.from]);
+        }
+    }
+    std::map<std::uint32_t, std::vector<std::string>> byGroup;
+    for (std::uint32_t id = 0; id < m_names.size(); ++id) {
+        if (counts[id]) {
+            byGroup[group[id]].push_back(m_names[id]);
+        }
+    }
+    Groups result;
+    std::size_t across = 0;
+    std::size_t members = 0;
+    for (auto& [first, names] : byGroup) {
+        // One alone is cut off.
+        if (names.size() < 2) {
+            return {};
+        }
+        across += members * names.size();
+        members += names.size();
+        std::sort(names.begin(), names.end());
+        result.push_back(std::move(names));
+    }
+    std::stable_sort(result.begin(), result.end(),
+                     [](const auto& a, const auto& b) { return a.size() > b.size(); });
+    // Every pair across was asked, one way at least.
+    return result.size() > 1 && failing >= across ? result : Groups();
+}
+
+/// One member reaches both sides of a split.
+LinkFindings::Groups LinkFindings::findBridgedGroups(const ClusterSnapshot& snapshot) const {
+    if (m_names.size() > kMaxBridgeSearchNodes) {
+        return {};
+    }
+    std::vector<bool> fails(m_names.size(), false);
+    for (const auto& entry : m_links) {
+        if (entry.second.failures > 0) {
+            fails[entry.second.from] = fails[entry.second.to] = true;
+        }
+    }
+    for (std::uint32_t id = 0; id < m_names.size(); ++id) {
+        Groups groups = fails[id] ? Groups() : findGroups(snapshot, id);
+        if (!groups.empty()) {
+            return groups;
+        }
+    }
+    return {};
+}
+
+bool LinkFindings::findPartition(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const {
+    Groups groups = findGroups(snapshot, std::nullopt);
+    if (groups.empty()) {
+        groups = findBridgedGroups(snapshot);
+    }
+    if (groups.empty()) {
+        return false;
+    }
+    FindingBuilder finding(CauseCode::Partition, Severity::Critical, "cluster");
+    finding.text(formatPartition(groups))
+        .evidence(phrase("every pair was asked, and no ping passes from one group to another"))
+        .evidence(phrase("whoever reaches several groups carries their gossip across, so that "
+                         "they doubt each other by turns"))
+        .advice(phrase("Find what cuts the network between them."));
+    for (auto group = groups.rbegin(); group != groups.rend(); ++group) {
+        finding.nodes(*group);
+    }
+    out.push_back(finding.build());
+    return true;
+}
+
+void LinkFindings::reportPacketLoss(const std::string& name, std::size_t partners,
+                                    std::vector<Finding>& out) const {
+    FindingBuilder finding(CauseCode::PacketLoss, Severity::Warning, name);
+    finding.text(phrase("datagrams to {0} or from it get lost, more than elsewhere", name))
+        .evidence(
+            phrase("pings between it and {0} others fail, and those to more others pass", partners))
+        .advice(phrase("Look at the network card, the link and the load of {0}; others will "
+                       "suspect it now and then.",
+                       name))
+        .culprit(name);
+    out.push_back(finding.build());
+}
+
+/// Members that have no good link at all, by id; those with few are told as well.
+std::vector<bool> LinkFindings::findIsolated(const ClusterSnapshot& snapshot,
+                                             const std::vector<const Link*>& bad,
+                                             std::vector<Finding>& out) const {
+    std::vector<bool> isolated(m_names.size(), false);
+    if (bad.empty()) {
+        return isolated;
+    }
+    std::vector<std::size_t> good(m_names.size(), 0);
+    std::vector<std::vector<std::uint32_t>> partners(m_names.size());
+    std::vector<base::Instant> failsSince(m_names.size(), base::Instant::max());
+    for (const Link* link : bad) {
+        // What is known to be cut one way is no loss.
+        const Link* back = this->link(link->to, link->from);
+        if (!back || !findOneWayFailure(*link, *back)) {
+            partners[link->from].push_back(link->to);
+            partners[link->to].push_back(link->from);
+        }
+        for (const std::uint32_t end : {link->from, link->to}) {
+            failsSince[end] = std::min(failsSince[end], link->firstFailure);
+        }
+    }
+    // What passed before the first failure says nothing of now.
+    for (const auto& entry : m_links) {
+        for (const std::uint32_t end : {entry.second.from, entry.second.to}) {
+            if (entry.second.failures == 0 && entry.second.last >= failsSince[end]) {
+                ++good[end];
+            }
+        }
+    }
+    for (std::uint32_t id = 0; id < m_names.size(); ++id) {
+        std::sort(partners[id].begin(), partners[id].end());
+        partners[id].erase(std::unique(partners[id].begin(), partners[id].end()),
+                           partners[id].end());
+        const bool isSilentHelper = m_silentHelpers.contains(id) && good[id] == 0;
+        if (partners[id].size() < (isSilentHelper ? 1 : kMinFailedPeers)) {
+            continue;
+        }
+        if (2 * (partners[id].size() + good[id]) < m_names.size()) {
+            // Wait for the rest of its links; one by one they would hide the cause.
+            isolated[id] = true;
+            continue;
+        }
+        if (good[id] > 0) {
+            // It is an end of nearly every link that fails, and others of its links work.
+            const auto involved = std::count_if(bad.begin(), bad.end(), [id](const Link* link) {
+                return link->from == id || link->to == id;
+            });
+            const std::size_t all = partners[id].size() + good[id];
+            if (5 * static_cast<std::size_t>(involved) >= 4 * bad.size() &&
+                partners[id].size() > maxRandomFailures(all)) {
+                isolated[id] = true;
+                reportPacketLoss(m_names[id], partners[id].size(), out);
+            }
+            continue;
+        }
+        isolated[id] = true;
+        // All may get lost once, where much gets lost.
+        const bool again = std::all_of(bad.begin(), bad.end(), [id](const Link* link) {
+            return (link->from != id && link->to != id) || link->failures >= kFailuresInARow;
+        });
+        if (!again && !snapshot.isOneShot()) {
+            continue;
+        }
+        out.push_back(makeIsolationFinding(snapshot, id, partners[id].size(), failsSince[id]));
+    }
+    return isolated;
+}
+
+Finding LinkFindings::makeIsolationFinding(const ClusterSnapshot& snapshot, std::uint32_t id,
+                                           std::size_t peerCount, base::Instant since) const {
+    const std::string& name = m_names[id];
+    const Reachability* reach = snapshot.reachability().find(name);
+    const bool isSilentHelper = m_silentHelpers.contains(id);
+    const Phrase members = counted(peerCount, "{0} member", "{0} members");
+    if (isSilentHelper && reach && reach->fetchedAt && !reach->isFailing() &&
+        !(reach->udpAckAt >= since)) {
+        return makeUdpBlockedFinding(name)
+            .evidence(phrase("no ping of {0} reaches {1}", members, name))
+            .build();
+    }
+    return FindingBuilder(CauseCode::Isolated, Severity::Critical, name)
+        .text(isSilentHelper
+                  ? phrase("no ping of {0} reaches {1}", members, name)
+                  : phrase("{0} reaches none of {1}, and none of them reaches it", name, members))
+        .node(name)
+        .evidence(phrase("every pair was asked, and no answer came"))
+        .advice(phrase("Look at the network of {0}, UDP first.", name))
+        .build();
+}
+
+void LinkFindings::reportBadLinks(const ClusterSnapshot& snapshot,
+                                  const std::vector<const Link*>& bad,
+                                  std::vector<Finding>& out) const {
+    const std::vector<bool> isolated = findIsolated(snapshot, bad, out);
+    for (const Link* link : bad) {
+        if (!isolated[link->from] && !isolated[link->to]) {
+            reportPair(snapshot, *link, out);
+        }
+    }
+}
+
+bool LinkFindings::isDelivered(const Link& link) {
+    return link.delivers && *link.delivers;
+}
+
+bool LinkFindings::isLost(const Link& link) {
+    return link.delivers && !*link.delivers;
+}
+
+/// One of two that both fail is cut one way when its direction alone is known not to deliver and
+/// the other is known to.
+const LinkFindings::Link* LinkFindings::findOneWayFailure(const Link& a, const Link& b) {
+    if (isLost(a) && isDelivered(b)) {
+        return &a;
+    }
+    return isLost(b) && isDelivered(a) ? &b : nullptr;
+}
+
+void LinkFindings::reportPair(const ClusterSnapshot& snapshot, const Link& bad,
+                              std::vector<Finding>& out) const {
+    const Link* back = link(bad.to, bad.from);
+    // Each direction is tried alone when all pairs have been asked.
+    if (!snapshot.isOneShot() && back && back->failures > 0 && !bad.delivers && !back->delivers &&
+        snapshot.now() < std::min(bad.firstFailure, back->firstFailure) + kOneWayTestDelay) {
+        return;
+    }
+    // What was measured before this one failed says nothing about now.
+    const bool current = back && back->last >= bad.firstFailure;
+    if (current && back->failures > 0) {
+        // Of a pair that passed before, three packets in a row may be lost by chance.
+        const bool isPersistent = bad.failures + back->failures > kFailuresInARow;
+        if (const Link* cut = findOneWayFailure(bad, *back)) {
+            if (snapshot.isOneShot() || isPersistent || !(bad.hasSucceeded || back->hasSucceeded)) {
+                reportOneWay(*cut, out);
+            }
+        } else if ((!isDelivered(bad) || !isDelivered(*back)) &&
+                   (snapshot.isOneShot() || (isLost(bad) && isLost(*back)) || isPersistent)) {
+            reportBroken(bad, back, out);
+        }
+        return;
+    }
+    // One of two alone may be bad luck, and is when each direction was seen to deliver.
+    const std::uint32_t enough = isDelivered(bad) ? kFailuresIfDelivered : kFailuresInARow;
+    if (bad.failures >= enough) {
+        current ? reportAsymmetric(bad, out) : reportBroken(bad, nullptr, out);
+    }
+}
+
+FindingBuilder LinkFindings::makeLinkFinding(CauseCode kind, const Link& link,
+                                             const std::string& subject) const {
+    FindingBuilder finding(kind, Severity::Warning, subject);
+    finding.node(m_names[link.from])
+        .node(m_names[link.to])
+        .since(link.firstFailure)
+        .evidence(link.hasSucceeded ? phrase("{0}; it could before", formatProbeFailure(link))
+                                    : formatProbeFailure(link));
+    return finding;
+}
+
+Phrase LinkFindings::formatProbeFailure(const Link& link) const {
+    const std::string& from = m_names[link.from];
+    const std::string& to = m_names[link.to];
+    return link.failures > 1
+               ? phrase("{0} was asked to ping {1} and got no answer, {2} rounds in a row", from,
+                        to, link.failures)
+               : phrase("{0} was asked to ping {1} and got no answer", from, to);
+}
+
+void LinkFindings::reportOneWay(const Link& cut, std::vector<Finding>& out) const {
+    const std::string& from = m_names[cut.from];
+    const std::string& to = m_names[cut.to];
+    FindingBuilder finding = makeLinkFinding(CauseCode::LinkOneWay, cut, from + ">" + to);
+    finding
+        .text(phrase("packets of {0} do not arrive at {1}; packets of {1} arrive at {0}", from, to))
+        .evidence(
+            phrase("each direction was tried alone; neither gets an answer, because an answer "
+                   "takes both"))
+        .advice(phrase("Look for a firewall or route on the way from {0} to {1}: members with "
+                       "one-way links accuse each other by turns.",
+                       from, to));
+    out.push_back(finding.build());
+}
+
+void LinkFindings::reportAsymmetric(const Link& bad, std::vector<Finding>& out) const {
+    const std::string& from = m_names[bad.from];
+    const std::string& to = m_names[bad.to];
+    FindingBuilder finding = makeLinkFinding(CauseCode::LinkOneWay, bad, from + ">" + to);
+    finding.text(phrase("{0} cannot reach {1}, {1} reaches {0}", from, to))
+        .evidence(phrase("{0} was asked to ping {1}, and got an answer", to, from))
+        .advice(phrase("Look for a firewall between them that lets in only answers: what {0} "
+                       "begins is dropped, what {1} begins passes.",
+                       from, to));
+    out.push_back(finding.build());
+}
+
+/// `back` is nothing while the other direction was not measured anew.
+void LinkFindings::reportBroken(const Link& bad, const Link* back,
+                                std::vector<Finding>& out) const {
+    const std::string& from = m_names[bad.from];
+    const std::string& to = m_names[bad.to];
+    FindingBuilder finding = makeLinkFinding(CauseCode::LinkBroken, bad, pairKey(from, to));
+    finding
+        .text(back ? phrase("{0} and {1} do not reach each other", from, to)
+                   : phrase("{0} cannot reach {1}; the way back is not measured yet", from, to))
+        .advice(phrase("Look for a firewall or route between {0} and {1}; others carry their "
+                       "news, but each probe takes the long way.",
+                       from, to));
+    if (back) {
+        finding.evidence(formatProbeFailure(*back));
+    }
+    out.push_back(finding.build());
+}
+
+}  // namespace swimscope::diagnosis

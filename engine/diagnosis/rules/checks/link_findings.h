@@ -1,0 +1,79 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <unordered_set>
+#include <vector>
+
+#include "engine/diagnosis/finding.h"
+#include "engine/diagnosis/rules/finding_tracker.h"
+#include "engine/diagnosis/state/cluster_snapshot.h"
+#include "engine/diagnosis/state/partitions.h"
+#include "engine/poller/event.h"
+
+namespace swimscope::diagnosis {
+
+/// What borrowed pings say about the paths between members: cut both ways, or one way only and
+/// which. A single failure says nothing; it counts when the way back fails too, when a direction
+/// tried alone does not deliver, or when it comes again.
+class LinkFindings {
+public:
+    void handleLinkProbe(base::Instant now, const poller::LinkProbed& probe);
+
+    /// What a split explains is not told again.
+    void find(const ClusterSnapshot& snapshot, const Partitions& partitions,
+              std::vector<Finding>& out) const;
+
+private:
+    struct Link {
+        std::uint32_t from = 0;
+        std::uint32_t to = 0;
+        std::uint32_t failures = 0;
+        /// Of this direction alone, while the pair fails.
+        std::optional<bool> delivers;
+        bool hasSucceeded = false;
+        base::Instant firstFailure{};
+        base::Instant last{};
+    };
+
+    std::optional<std::uint32_t> findOrAddId(const std::string& name);
+    const Link* link(std::uint32_t from, std::uint32_t to) const;
+    bool shouldReport(const ClusterSnapshot& snapshot, const Partitions& partitions,
+                      const Link& link) const;
+    void reportBadLinks(const ClusterSnapshot& snapshot, const std::vector<const Link*>& bad,
+                        std::vector<Finding>& out) const;
+    std::vector<bool> findIsolated(const ClusterSnapshot& snapshot,
+                                   const std::vector<const Link*>& bad,
+                                   std::vector<Finding>& out) const;
+    using Groups = std::vector<std::vector<std::string>>;
+    Groups findGroups(const ClusterSnapshot& snapshot, std::optional<std::uint32_t> excluded) const;
+    Groups findBridgedGroups(const ClusterSnapshot& snapshot) const;
+    /// False when the links do not part the members.
+    bool findPartition(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
+    void reportPacketLoss(const std::string& name, std::size_t partners,
+                          std::vector<Finding>& out) const;
+    /// `others` do not reach it.
+    Finding makeIsolationFinding(const ClusterSnapshot& snapshot, std::uint32_t id,
+                                 std::size_t peerCount, base::Instant since) const;
+    static bool isDelivered(const Link& link);
+    static bool isLost(const Link& link);
+    static const Link* findOneWayFailure(const Link& a, const Link& b);
+    void reportPair(const ClusterSnapshot& snapshot, const Link& bad,
+                    std::vector<Finding>& out) const;
+    void reportOneWay(const Link& cut, std::vector<Finding>& out) const;
+    void reportAsymmetric(const Link& bad, std::vector<Finding>& out) const;
+    void reportBroken(const Link& bad, const Link* back, std::vector<Finding>& out) const;
+    FindingBuilder makeLinkFinding(CauseCode kind, const Link& link,
+                                   const std::string& subject) const;
+    base::Phrase formatProbeFailure(const Link& link) const;
+
+    std::vector<std::string> m_names;
+    std::unordered_map<std::string, std::uint32_t> m_ids;
+    std::unordered_map<std::uint64_t, Link> m_links;
+    /// Who says nothing when asked to ping others: whom these reach is not known.
+    std::unordered_set<std::uint32_t> m_silentHelpers;
+};
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,78 @@
+#include "engine/diagnosis/rules/checks/metadata_findings.h"
+
+#include <algorithm>
+
+#include "engine/apps/app_protocol.h"
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/rules/finding_tracker.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+Phrase formatMetadata(base::BytesView meta) {
+    std::string text;
+    for (const auto& [key, value] : apps::readTags(meta)) {
+        text += (text.empty() ? "" : " ") + key + "=" + value;
+    }
+    if (text.empty()) {
+        text = base::isPrintableUtf8(meta) ? std::string(base::asText(meta)) : base::toHex(meta);
+    }
+    return text.empty() ? phrase("no metadata") : base::verbatim(base::truncateText(text, 120));
+}
+
+}  // namespace
+
+void findMetadataDifference(const ClusterSnapshot& snapshot, std::size_t member,
+                            std::vector<Finding>& out) {
+    if (!snapshot.matrix().metadataDiffers(member)) {
+        return;
+    }
+    const std::string_view name = snapshot.matrix().members()[member];
+    std::uint32_t newest = 0;
+    for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
+        const poller::ViewRow* row = snapshot.row(member, responder);
+        newest = row ? std::max(newest, row->incarnation) : newest;
+    }
+    struct Variant {
+        const poller::ViewRow* row;
+        std::vector<std::string> reporters;
+    };
+    std::vector<Variant> variants;
+    for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
+        const poller::ViewRow* row = snapshot.row(member, responder);
+        if (!row || row->incarnation != newest || row->state != poller::ReportedState::Alive) {
+            continue;
+        }
+        auto variant = std::find_if(variants.begin(), variants.end(), [row](const Variant& known) {
+            return sameMetadata(known.row->identity->meta(), row->identity->meta());
+        });
+        if (variant == variants.end()) {
+            variant = variants.insert(variants.end(), Variant{row, {}});
+        }
+        variant->reporters.push_back(snapshot.responderName(responder));
+    }
+    if (variants.size() < 2) {
+        return;
+    }
+    std::stable_sort(variants.begin(), variants.end(), [](const Variant& a, const Variant& b) {
+        return a.reporters.size() < b.reporters.size();
+    });
+    FindingBuilder finding(CauseCode::MetadataDiffers, Severity::Warning, name);
+    finding.text(plural(variants[0].reporters.size(),
+                        "{0} holds other metadata of {1} than {2}, both at incarnation {3}",
+                        "{0} hold other metadata of {1} than {2}, both at incarnation {3}",
+                        formatList(variants[0].reporters), name,
+                        formatList(variants.back().reporters, 2), newest));
+    for (const Variant& variant : variants) {
+        finding
+            .evidence(phrase("{0}: {1}", formatList(variant.reporters),
+                             formatMetadata(variant.row->identity->meta())))
+            .nodes(variant.reporters);
+    }
+    finding.advice(
+        phrase("Change a tag of {0} or restart it: its next incarnation replaces both.", name));
+    out.push_back(finding.node(name).build());
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,348 @@
+#include "engine/diagnosis/rules/checks/replica_findings.h"
+
+#include <algorithm>
+#include <cstdio>
+
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/rules/finding_tracker.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// A small record is gossiped within this; a large one is sent to everybody at once.
+constexpr base::Duration kRecordPropagationTime = 5s;
+/// More records that the same replicas lack are told as one finding.
+constexpr std::size_t kMinGroupedRecords = 6;
+
+std::string formatTime(std::optional<std::chrono::system_clock::time_point> time) {
+    if (!time) {
+        return "no time";
+    }
+    const auto days = std::chrono::floor<std::chrono::days>(*time);
+    const std::chrono::year_month_day date(days);
+    const std::chrono::hh_mm_ss clock(std::chrono::floor<std::chrono::seconds>(*time - days));
+    char text[64];
+    std::snprintf(text, sizeof(text), "%d-%02u-%02u %02d:%02d:%02d UTC",
+                  static_cast<int>(date.year()), static_cast<unsigned>(date.month()),
+                  static_cast<unsigned>(date.day()), static_cast<int>(clock.hours().count()),
+                  static_cast<int>(clock.minutes().count()),
+                  static_cast<int>(clock.seconds().count()));
+    return text;
+}
+
+Phrase formatSilence(const apps::AlertmanagerSilence& silence) {
+    std::string text;
+    for (const apps::AlertmanagerMatcher& matcher : silence.matchers) {
+        text += (text.empty() ? "" : ", ") + matcher.name + matcher.relation + matcher.pattern;
+    }
+    if (!silence.comment.empty()) {
+        text += (text.empty() ? "" : ": ") + silence.comment;
+    }
+    const std::string id = silence.id.substr(0, 8);
+    return silence.organization.empty()
+               ? phrase("silence {0} ({1})", id, base::truncateText(text, 80))
+               : phrase("silence {0} of organisation {1} ({2})", id, silence.organization,
+                        base::truncateText(text, 80));
+}
+
+Phrase formatNotification(const apps::AlertmanagerNotification& entry) {
+    return phrase("notification of {0} to {1}/{2}", base::truncateText(entry.groupKey, 80),
+                  entry.receiver, entry.integration);
+}
+
+/// Replicas that have some organisation in common, each with one other at least.
+struct ReplicaGroup {
+    std::set<std::string> organizations;
+    std::vector<std::string> names;
+
+    Phrase format() const {
+        return organizations.contains("")
+                   ? phrase("{0}: Prometheus' Alertmanager", formatList(names, 16))
+                   : phrase("{0}: Grafana's organisation {1}", formatList(names, 16),
+                            formatList({organizations.begin(), organizations.end()}, 16));
+    }
+};
+
+bool intersects(const std::set<std::string>& a, const std::set<std::string>& b) {
+    return std::any_of(a.begin(), a.end(), [&b](const auto& entry) { return b.contains(entry); });
+}
+
+}  // namespace
+
+void ReplicaFindings::Store::replace(Records records, base::Instant answeredAt) {
+    previous = std::move(current);
+    current = std::move(records);
+    for (auto& [id, record] : current) {
+        const auto known = previous.find(id);
+        const bool same = known != previous.end() && known->second.content == record.content;
+        record.since = same ? known->second.since : answeredAt;
+    }
+}
+
+std::optional<std::string> ReplicaFindings::Store::stableContent(const std::string& id) const {
+    const auto content = [&id](const Records& records) {
+        const auto found = records.find(id);
+        return found == records.end() ? std::string() : found->second.content;
+    };
+    std::string variant = content(current);
+    return variant == content(previous) ? std::optional(std::move(variant)) : std::nullopt;
+}
+
+void ReplicaFindings::handleView(const poller::MemberView& view,
+                                 const apps::AlertmanagerState& state) {
+    if (m_replicas.size() >= kMaxTracked && m_replicas.count(view.observer) == 0) {
+        return;
+    }
+    Replica& replica = m_replicas[view.observer];
+    ++replica.views;
+    replica.previousPollAt = replica.polledAt;
+    replica.polledAt = view.requestedAt;
+    replica.organizations = {state.organizations.begin(), state.organizations.end()};
+    if (replica.organizations.empty()) {
+        replica.organizations.emplace();
+    }
+    Records silences;
+    for (const apps::AlertmanagerSilence& silence : state.silences) {
+        if (silences.size() >= kMaxStateRecords) {
+            break;
+        }
+        Record record;
+        record.description = formatSilence(silence);
+        record.organization = silence.organization;
+        record.endsAt = silence.endsAt;
+        record.expiresAt = silence.expiresAt;
+        record.content = record.description.english() + formatTime(silence.startsAt) +
+                         formatTime(silence.endsAt);
+        silences.insert_or_assign(silence.id, std::move(record));
+    }
+    Records notifications;
+    for (const apps::AlertmanagerNotification& entry : state.notifications) {
+        if (notifications.size() >= kMaxStateRecords) {
+            break;
+        }
+        Record record;
+        record.description = formatNotification(entry);
+        record.organization = entry.organization;
+        record.expiresAt = entry.expiresAt;
+        // The time changes with every notification; what counts is that there is an entry.
+        record.content = record.description.english();
+        std::string id = record.content + entry.organization;
+        notifications.insert_or_assign(std::move(id), std::move(record));
+    }
+    replica.silences.replace(std::move(silences), view.receivedAt);
+    replica.notifications.replace(std::move(notifications), view.receivedAt);
+}
+
+void ReplicaFindings::syncWallClock(base::Instant instant,
+                                    std::chrono::system_clock::time_point time) {
+    m_wall = {instant, time};
+}
+
+std::optional<ReplicaFindings::WallTime> ReplicaFindings::toWallTime(base::Instant instant) const {
+    if (!m_wall) {
+        return std::nullopt;
+    }
+    return m_wall->second + std::chrono::duration_cast<WallTime::duration>(instant - m_wall->first);
+}
+
+void ReplicaFindings::find(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const {
+    findDisjointReplicas(snapshot, out);
+    findRecords(snapshot,
+                {&Replica::silences, CauseCode::StateDiverged,
+                 base::Template<2>("{0} silences are missing at {1}, and other replicas have them"),
+                 base::Template<0>(
+                     "Set the silence again where it is right; replicas that miss records are "
+                     "probably not reached by gossip or dropped a large message.")},
+                out);
+    findRecords(
+        snapshot,
+        {&Replica::notifications, CauseCode::StateDiverged,
+         base::Template<2>("{0} notifications are missing at {1}, and other replicas have them"),
+         base::Template<0>("Expect the same notification twice; look whether gossip "
+                           "reaches the replica.")},
+        out);
+}
+
+/// Who has no organisation in common with others gossips with them for nothing.
+void ReplicaFindings::findDisjointReplicas(const ClusterSnapshot& snapshot,
+                                           std::vector<Finding>& out) const {
+    std::vector<ReplicaGroup> groups;
+    for (const auto& [name, replica] : m_replicas) {
+        if (!snapshot.findResponder(name)) {
+            continue;
+        }
+        ReplicaGroup merged{replica.organizations, {name}};
+        for (ReplicaGroup& group : groups) {
+            if (intersects(group.organizations, merged.organizations)) {
+                merged.organizations.merge(group.organizations);
+                merged.names.insert(merged.names.end(), group.names.begin(), group.names.end());
+                group.names.clear();
+            }
+        }
+        std::erase_if(groups, [](const ReplicaGroup& group) { return group.names.empty(); });
+        std::sort(merged.names.begin(), merged.names.end());
+        groups.push_back(std::move(merged));
+    }
+    if (groups.size() < 2) {
+        return;
+    }
+    std::sort(groups.begin(), groups.end(), [](const ReplicaGroup& a, const ReplicaGroup& b) {
+        return a.names.size() > b.names.size();
+    });
+    FindingBuilder finding(CauseCode::Merged, Severity::Warning, "organisations");
+    finding
+        .text(phrase("on one side {0}, on the other {1}: they gossip with each other and share "
+                     "nothing, for their silences and notifications are of different "
+                     "organisations",
+                     formatList(groups[0].names), formatList(groups[1].names)))
+        .advice(phrase("Expect every notification from each of them. Replicas that should act as "
+                       "one need the same organisations, and Grafana's never share with "
+                       "Prometheus' Alertmanagers: give each kind a cluster of its own."));
+    for (const ReplicaGroup& group : groups) {
+        finding.evidence(group.format()).nodes(group.names);
+    }
+    out.push_back(finding.build());
+}
+
+std::string ReplicaFindings::findOrganization(const Kind& kind, const std::string& id) const {
+    for (const auto& [name, replica] : m_replicas) {
+        const auto found = (replica.*kind.store).current.find(id);
+        if (found != (replica.*kind.store).current.end()) {
+            return found->second.organization;
+        }
+    }
+    return {};
+}
+
+/// Its replicas do not all show the same of it in their last answers.
+bool ReplicaFindings::differs(const ClusterSnapshot& snapshot, const Kind& kind,
+                              const std::string& id) const {
+    const std::string organization = findOrganization(kind, id);
+    std::set<std::string> variants;
+    for (const auto& [name, replica] : m_replicas) {
+        const auto found = (replica.*kind.store).current.find(id);
+        if (snapshot.findResponder(name) && replica.organizations.contains(organization)) {
+            variants.insert(found == (replica.*kind.store).current.end() ? ""
+                                                                         : found->second.content);
+        }
+    }
+    return variants.size() > 1;
+}
+
+std::optional<ReplicaFindings::RecordVariants> ReplicaFindings::collectVariants(
+    const ClusterSnapshot& snapshot, const Kind& kind, const std::string& id) const {
+    const std::string organization = findOrganization(kind, id);
+    RecordVariants variants;
+    variants.id = id;
+    base::Instant reportedAt{};
+    for (const auto& [name, replica] : m_replicas) {
+        const auto found = (replica.*kind.store).current.find(id);
+        if (found != (replica.*kind.store).current.end()) {
+            reportedAt = std::max(reportedAt, found->second.since);
+        }
+    }
+    for (const auto& [name, replica] : m_replicas) {
+        if (!snapshot.findResponder(name) || !replica.organizations.contains(organization)) {
+            continue;
+        }
+        // Twice asked, and both times after everybody had time to hear of the newest form.
+        const std::optional<std::string> variant = (replica.*kind.store).stableContent(id);
+        if (replica.views < 2 || !variant ||
+            replica.previousPollAt < reportedAt + kRecordPropagationTime) {
+            if (differs(snapshot, kind, id)) {
+                snapshot.requestRecheck(reportedAt + kRecordPropagationTime);
+            }
+            return std::nullopt;
+        }
+        variants.reporters[*variant].push_back(name);
+        if (!variant->empty()) {
+            variants.record = &(replica.*kind.store).current.find(id)->second;
+        }
+    }
+    if (variants.reporters.size() < 2 || !variants.record) {
+        return std::nullopt;
+    }
+    const auto wallNow = toWallTime(snapshot.now());
+    if (wallNow && variants.record->expiresAt && *variants.record->expiresAt <= *wallNow) {
+        return std::nullopt;
+    }
+    return variants;
+}
+
+void ReplicaFindings::findRecords(const ClusterSnapshot& snapshot, const Kind& kind,
+                                  std::vector<Finding>& out) const {
+    std::map<std::string, bool> ids;
+    for (const auto& [name, replica] : m_replicas) {
+        for (const auto& [id, record] : (replica.*kind.store).current) {
+            if (ids.size() < kMaxStateRecords) {
+                ids.emplace(id, true);
+            }
+        }
+    }
+    // By who lacks them: a replica that is far behind is one finding.
+    std::map<std::vector<std::string>, std::vector<RecordVariants>> lacking;
+    for (const auto& [id, unused] : ids) {
+        if (auto variants = collectVariants(snapshot, kind, id)) {
+            const auto without = variants->reporters.find("");
+            lacking[without == variants->reporters.end() ? std::vector<std::string>()
+                                                         : without->second]
+                .push_back(std::move(*variants));
+        }
+    }
+    for (const auto& [names, records] : lacking) {
+        if (names.empty() || records.size() < kMinGroupedRecords) {
+            for (const RecordVariants& variants : records) {
+                reportRecord(snapshot, kind, variants, out);
+            }
+            continue;
+        }
+        FindingBuilder finding(kind.finding, Severity::Warning,
+                               "at " + formatList(names, 64).english());
+        finding.text(phrase(kind.missing, records.size(), formatList(names)));
+        for (const RecordVariants& variants : records) {
+            finding.evidence(variants.record->description);
+        }
+        finding.advice(phrase(kind.advice)).nodes(names);
+        out.push_back(finding.build());
+    }
+}
+
+Phrase ReplicaFindings::formatVariant(const ClusterSnapshot& snapshot, const Kind& kind,
+                                      const RecordVariants& variants,
+                                      const std::vector<std::string>& reporters) const {
+    const Store& store = m_replicas.find(reporters[0])->second.*kind.store;
+    const auto record = store.current.find(variants.id);
+    if (record == store.current.end()) {
+        return phrase("missing");
+    }
+    const auto wallNow = toWallTime(snapshot.now());
+    if (!record->second.endsAt || !wallNow) {
+        return record->second.endsAt ? phrase("there, until {0}", formatTime(record->second.endsAt))
+                                     : phrase("there");
+    }
+    return *record->second.endsAt > *wallNow
+               ? phrase("active until {0}", formatTime(record->second.endsAt))
+               : phrase("expired since {0}", formatTime(record->second.endsAt));
+}
+
+void ReplicaFindings::reportRecord(const ClusterSnapshot& snapshot, const Kind& kind,
+                                   const RecordVariants& variants,
+                                   std::vector<Finding>& out) const {
+    FindingBuilder finding(kind.finding, Severity::Warning, variants.id);
+    Phrase text;
+    for (const auto& [variant, reporters] : variants.reporters) {
+        const Phrase message = formatVariant(snapshot, kind, variants, reporters);
+        text = text.empty() ? phrase("{0} is {1} at {2}", variants.record->description, message,
+                                     formatList(reporters))
+                            : phrase("{0}, {1} at {2}", text, message, formatList(reporters));
+        finding.evidence(phrase("{0}: {1}", formatList(reporters, 16), message)).nodes(reporters);
+    }
+    finding.text(std::move(text)).advice(phrase(kind.advice));
+    out.push_back(finding.build());
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,301 @@
+#include "engine/diagnosis/rules/checks/round_trip_findings.h"
+
+#include <algorithm>
+
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/rules/finding_tracker.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Measurements before a round trip is compared, and in a block of Quickest.
+constexpr std::uint32_t kSamples = 3;
+/// Links of a member before it has a usual round trip, and links before any is an outlier.
+constexpr std::size_t kMinLinksPerNode = 3;
+constexpr std::size_t kMinLinks = 6;
+/// How far beyond the usual is far: at least this, this many times the usual, and this many times
+/// the median deviation of all links.
+constexpr base::Duration kMinExcess = 20ms;
+constexpr int kSlowFactor = 3;
+constexpr int kDeviations = 8;
+/// A whole member is slow beyond this.
+constexpr base::Duration kMinNodeExcess = 50ms;
+constexpr int kSlowNodeFactor = 5;
+/// Serf's own estimate of how wrong a coordinate is, relative to the round trip.
+constexpr double kMaxCoordinateError = 0.3;
+
+base::Duration median(std::vector<base::Duration> values) {
+    const auto middle = values.begin() + static_cast<std::ptrdiff_t>(values.size() / 2);
+    std::nth_element(values.begin(), middle, values.end());
+    return *middle;
+}
+
+base::Duration distanceBetween(base::Duration a, base::Duration b) {
+    return a > b ? a - b : b - a;
+}
+
+std::string unorderedPairKey(const std::string& a, const std::string& b) {
+    return a < b ? a + "|" + b : b + "|" + a;
+}
+
+Phrase formatSampleCount(std::uint32_t samples) {
+    return counted(std::min(samples, 2 * kSamples), "the quickest of the last {0} measurement",
+                   "the quickest of the last {0} measurements");
+}
+
+}  // namespace
+
+void RoundTripFindings::WindowedMin::add(base::Duration rtt) {
+    if (samples > 0 && samples % kSamples == 0) {
+        previous = current;
+        current = base::Duration::max();
+    }
+    current = std::min(current, rtt);
+    ++samples;
+}
+
+bool RoundTripFindings::WindowedMin::hasEnoughSamples() const {
+    return samples >= kSamples;
+}
+
+void RoundTripFindings::handleLinkProbe(const poller::LinkProbed& probe) {
+    auto key = std::make_pair(probe.from, probe.to);
+    if (probe.rtt && (m_links.size() < kMaxLinks || m_links.count(key) != 0)) {
+        m_links[std::move(key)].add(*probe.rtt);
+    }
+}
+
+void RoundTripFindings::handlePing(const poller::PingCompleted& ping) {
+    if (!ping.rtt) {
+        return;
+    }
+    if (m_pings.size() < kMaxTracked || m_pings.count(ping.node) != 0) {
+        m_pings[ping.node].add(*ping.rtt);
+    }
+    if (ping.payload.empty()) {
+        return;
+    }
+    if (const auto coordinate = apps::decodeAckPayload(ping.payload);
+        coordinate && (m_coordinates.size() < kMaxTracked || m_coordinates.count(ping.node))) {
+        m_coordinates[ping.node] = *coordinate;
+    }
+}
+
+std::optional<base::Duration> RoundTripFindings::estimateRtt(const std::string& a,
+                                                             const std::string& b) const {
+    const auto from = m_coordinates.find(a);
+    const auto to = m_coordinates.find(b);
+    if (from == m_coordinates.end() || to == m_coordinates.end() ||
+        from->second.vec.size() != to->second.vec.size()) {
+        return std::nullopt;
+    }
+    return apps::distance(from->second, to->second);
+}
+
+/// Pairs measured often enough, by name.
+std::vector<RoundTripFindings::Link> RoundTripFindings::measuredLinks() const {
+    std::vector<Link> links;
+    for (const auto& [pair, rtt] : m_links) {
+        if (rtt.hasEnoughSamples()) {
+            links.push_back({&pair.first, &pair.second, &rtt});
+        }
+    }
+    return links;
+}
+
+RoundTripFindings::MedianRtts RoundTripFindings::computeMedianRtts(
+    const std::vector<Link>& links) const {
+    std::map<std::string, std::vector<base::Duration>> all;
+    for (const Link& link : links) {
+        all[*link.from].push_back(link.rtt->value());
+        all[*link.to].push_back(link.rtt->value());
+    }
+    MedianRtts typical;
+    for (auto& [name, values] : all) {
+        if (values.size() >= kMinLinksPerNode) {
+            typical[name] = median(std::move(values));
+        }
+    }
+    return typical;
+}
+
+void RoundTripFindings::find(std::vector<Finding>& out) const {
+    const std::set<std::string> slowByPing = findSlowPings(out);
+    const std::vector<Link> links = measuredLinks();
+    if (links.size() >= kMinLinks) {
+        const MedianRtts typical = computeMedianRtts(links);
+        findSlowMembers(typical, out);
+        findSlowPairs(links, typical, slowByPing, out);
+    }
+}
+
+void RoundTripFindings::findSlowPairs(const std::vector<Link>& links, const MedianRtts& typical,
+                                      const std::set<std::string>& slowByPing,
+                                      std::vector<Finding>& out) const {
+    // Of a member with too few links nobody can tell whether it or the link is slow; of one that is
+    // slow itself that is told once.
+    const base::Duration slow = slowThreshold(typical);
+    const auto expectedOf = [&](const Link& link) {
+        if (slowByPing.contains(*link.from) || slowByPing.contains(*link.to)) {
+            return base::Duration::zero();
+        }
+        const auto from = typical.find(*link.from);
+        const auto to = typical.find(*link.to);
+        if (from == typical.end() || to == typical.end() || from->second > slow ||
+            to->second > slow) {
+            return base::Duration::zero();
+        }
+        return std::max(from->second, to->second);
+    };
+    std::vector<base::Duration> deviations;
+    for (const Link& link : links) {
+        if (const base::Duration expected = expectedOf(link); expected > base::Duration::zero()) {
+            deviations.push_back(distanceBetween(link.rtt->value(), expected));
+        }
+    }
+    if (deviations.empty()) {
+        return;
+    }
+    const base::Duration deviation = median(deviations);
+    for (const Link& link : links) {
+        const base::Duration expected = expectedOf(link);
+        const base::Duration allowance =
+            std::max({kMinExcess, (kSlowFactor - 1) * expected, kDeviations * deviation});
+        const auto estimate = estimateRtt(*link.from, *link.to);
+        if (expected == base::Duration::zero()) {
+            continue;
+        }
+        // From either end a round trip is the same: where they differ, one of the two was busy.
+        const auto back = m_links.find({*link.to, *link.from});
+        const bool quickBack = back != m_links.end() && back->second.hasEnoughSamples() &&
+                               back->second.value() <= expected + allowance;
+        if (link.rtt->value() > expected + allowance) {
+            if (!quickBack) {
+                reportSlowLink(link, expected, out);
+            }
+        } else if (estimate) {
+            reportEstimateMismatch(link, *estimate, out);
+        }
+    }
+}
+
+void RoundTripFindings::reportSlowLink(const Link& link, base::Duration typical,
+                                       std::vector<Finding>& out) const {
+    const std::string& from = *link.from;
+    const std::string& to = *link.to;
+    FindingBuilder finding(CauseCode::SlowLink, Severity::Warning, unorderedPairKey(from, to));
+    finding
+        .text(phrase("between {0} and {1} a round trip takes {2}, where {3} is usual for the "
+                     "slower of the two",
+                     from, to, formatDuration(link.rtt->value()), formatDuration(typical)))
+        .evidence(formatSampleCount(link.rtt->samples))
+        .advice(phrase("Look at the path between the two: a detour, a full link or a bad cable."))
+        .node(from)
+        .node(to);
+    if (const auto estimate = estimateRtt(from, to)) {
+        finding.evidence(phrase("Serf's coordinates promise {0}", formatDuration(*estimate)));
+    }
+    out.push_back(finding.build());
+}
+
+void RoundTripFindings::reportEstimateMismatch(const Link& link, base::Duration estimate,
+                                               std::vector<Finding>& out) const {
+    const std::string& from = *link.from;
+    const std::string& to = *link.to;
+    const bool trusted = m_coordinates.find(from)->second.error <= kMaxCoordinateError &&
+                         m_coordinates.find(to)->second.error <= kMaxCoordinateError;
+    const bool slower = link.rtt->value() > kSlowFactor * estimate + kMinExcess;
+    const bool quicker = estimate > kSlowFactor * link.rtt->value() + kMinNodeExcess;
+    if (!trusted || (!slower && !quicker)) {
+        return;
+    }
+    FindingBuilder finding(CauseCode::SlowLink, Severity::Info, unorderedPairKey(from, to));
+    finding
+        .text(phrase("between {0} and {1} a round trip takes {2}, where Serf's coordinates promise "
+                     "{3}",
+                     from, to, formatDuration(link.rtt->value()), formatDuration(estimate)))
+        .evidence(formatSampleCount(link.rtt->samples))
+        .advice(phrase("Do not trust rtt between these two; what sorts by it chooses wrongly."))
+        .node(from)
+        .node(to);
+    out.push_back(finding.build());
+}
+
+base::Duration RoundTripFindings::clusterMedian(const MedianRtts& typical) {
+    std::vector<base::Duration> known;
+    for (const auto& entry : typical) {
+        known.push_back(entry.second);
+    }
+    return median(std::move(known));
+}
+
+/// A member whose usual round trip is beyond this is slow itself.
+base::Duration RoundTripFindings::slowThreshold(const MedianRtts& typical) {
+    return typical.size() <= kMinLinksPerNode
+               ? base::Duration::max()
+               : kSlowNodeFactor * clusterMedian(typical) + kMinNodeExcess;
+}
+
+void RoundTripFindings::findSlowMembers(const MedianRtts& typical,
+                                        std::vector<Finding>& out) const {
+    const base::Duration slow = slowThreshold(typical);
+    if (slow == base::Duration::max()) {
+        return;
+    }
+    const base::Duration group = clusterMedian(typical);
+    for (const auto& [name, value] : typical) {
+        if (value > slow) {
+            FindingBuilder finding(CauseCode::SlowLink, Severity::Warning, name);
+            finding
+                .text(phrase("every round trip of {0} takes about {1}, the others' about {2}", name,
+                             formatDuration(value), formatDuration(group)))
+                .evidence(
+                    phrase("the median of its links, each by the quickest of several measurements"))
+                .advice(phrase(
+                    "It is far away or busy: compare its probe timeout with this, and look at "
+                    "its load."))
+                .node(name);
+            out.push_back(finding.build());
+        }
+    }
+}
+
+std::set<std::string> RoundTripFindings::findSlowPings(std::vector<Finding>& out) const {
+    std::set<std::string> slow;
+    std::vector<base::Duration> known;
+    for (const auto& entry : m_pings) {
+        if (entry.second.hasEnoughSamples()) {
+            known.push_back(entry.second.value());
+        }
+    }
+    if (known.size() <= kMinLinksPerNode) {
+        return slow;
+    }
+    const base::Duration group = median(known);
+    for (const auto& [name, pings] : m_pings) {
+        if (!pings.hasEnoughSamples() ||
+            pings.value() <= kSlowNodeFactor * group + kMinNodeExcess) {
+            continue;
+        }
+        FindingBuilder finding(CauseCode::SlowLink, Severity::Warning, name);
+        finding
+            .text(phrase("{0} answers our pings in {1}, the others in about {2}", name,
+                         formatDuration(pings.value()), formatDuration(group)))
+            .evidence(counted(std::min(pings.samples, 2 * kSamples),
+                              "the quickest of the last {0} ping",
+                              "the quickest of the last {0} pings"))
+            .advice(phrase(
+                "It is far away or busy: measure the links to see whether the others find it "
+                "slow too."))
+            .node(name);
+        out.push_back(finding.build());
+        slow.insert(name);
+    }
+    return slow;
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,254 @@
+#include "engine/diagnosis/rules/checks/serf_findings.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/rules/finding_tracker.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// What nobody has shown in so many rounds of answers is no clock of this cluster any more.
+constexpr std::uint64_t kClockRounds = 4;
+/// Steps of the furthest clock that are remembered, and how far apart they are at least.
+constexpr base::Duration kClockStep = std::chrono::milliseconds(250);
+constexpr std::size_t kClockSteps = 64;
+/// A few events may be lost to gossip until the next table exchange.
+constexpr std::uint64_t kClockLag = 16;
+
+}  // namespace
+
+void SerfFindings::handleView(const poller::MemberView& view, const apps::SerfPushPull& state) {
+    if (m_agents.size() >= kMaxTracked && m_agents.count(view.observer) == 0) {
+        return;
+    }
+    Agent& agent = m_agents[view.observer];
+    ++agent.views;
+    ++m_responseCount;
+    agent.polledAt = view.requestedAt;
+    agent.previousLags = std::move(agent.lags);
+    agent.lags = {measureLag(0, state.ltime, view), measureLag(1, state.eventLTime, view),
+                  measureLag(2, state.queryLTime, view)};
+    const auto keep = [&view](const FirstSeenMap& before, FirstSeenMap& after,
+                              const std::string& name) {
+        const auto known = before.find(name);
+        if (after.size() < kMaxStateRecords) {
+            after.emplace(name, known == before.end() ? view.receivedAt : known->second);
+        }
+    };
+    FirstSeenMap left;
+    for (const std::string& name : state.leftMembers) {
+        keep(agent.left, left, name);
+    }
+    FirstSeenMap failed;
+    for (const auto& [name, ltime] : state.statusLTimes) {
+        const poller::ViewRow* row = view.find(name);
+        const bool present = row && (row->state == poller::ReportedState::Alive ||
+                                     row->state == poller::ReportedState::Suspect);
+        if (!present && left.count(name) == 0) {
+            keep(agent.failed, failed, name);
+        }
+    }
+    agent.left = std::move(left);
+    agent.failed = std::move(failed);
+}
+
+void SerfFindings::find(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const {
+    findLaggingClocks(snapshot, out);
+    findStaleMembers(snapshot, out);
+}
+
+/// Behind what others had shown before it was asked, and long enough for news to travel.
+SerfFindings::Lag SerfFindings::measureLag(std::size_t clockIndex, std::uint64_t clock,
+                                           const poller::MemberView& view) {
+    std::deque<ClockPeak>& peaks = m_peaks[clockIndex];
+    const base::Instant reportedAt =
+        view.requestedAt - ClusterSnapshot::gossipTimeFor(view.rows.size());
+    const auto known =
+        std::find_if(peaks.rbegin(), peaks.rend(),
+                     [reportedAt](const ClockPeak& entry) { return entry.since <= reportedAt; });
+    Lag lag{0, clock, {}};
+    if (known != peaks.rend() && known->clock > clock) {
+        lag.ticks = known->clock - clock;
+        lag.leader = known->agent;
+    }
+    // A cluster that began anew has other clocks.
+    while (!peaks.empty() && peaks.back().seen + kClockRounds * m_agents.size() < m_responseCount) {
+        peaks.pop_back();
+    }
+    if (peaks.size() > 1 && peaks.back().clock < clock &&
+        view.receivedAt < peaks.back().since + kClockStep) {
+        peaks.back() = {peaks.back().since, m_responseCount, clock, view.observer};
+    } else if (peaks.empty() || peaks.back().clock < clock) {
+        peaks.push_back({view.receivedAt, m_responseCount, clock, view.observer});
+    } else if (const auto confirmed =
+                   std::find_if(peaks.rbegin(), peaks.rend(),
+                                [clock](const ClockPeak& entry) { return entry.clock <= clock; });
+               confirmed != peaks.rend()) {
+        confirmed->seen = m_responseCount;
+    }
+    if (peaks.size() > kClockSteps) {
+        peaks.pop_front();
+    }
+    return lag;
+}
+
+void SerfFindings::findLaggingClocks(const ClusterSnapshot& snapshot,
+                                     std::vector<Finding>& out) const {
+    struct Kind {
+        const char* name;
+        /// Of the member, by so many, of whom.
+        base::Template<3> lags;
+    };
+    constexpr Kind kClockKinds[kClocks] = {
+        {"member",
+         base::Template<3>(
+             "{0}'s member clock is {1} behind what {2} had before: it misses joins and leaves")},
+        {"event",
+         base::Template<3>(
+             "{0}'s event clock is {1} behind what {2} had before: it misses user events")},
+        {"query", base::Template<3>(
+                      "{0}'s query clock is {1} behind what {2} had before: it misses queries")}};
+    // A clock that nobody has any more was that of a cluster that began anew.
+    std::array<std::uint64_t, kClocks> newest{};
+    for (const auto& [name, agent] : m_agents) {
+        for (std::size_t clockIndex = 0; snapshot.findResponder(name) && clockIndex < kClocks;
+             ++clockIndex) {
+            newest[clockIndex] = std::max(newest[clockIndex], agent.lags[clockIndex].clock);
+        }
+    }
+    for (const auto& [name, agent] : m_agents) {
+        if (agent.views < 2 || !snapshot.findResponder(name)) {
+            continue;
+        }
+        for (std::size_t clockIndex = 0; clockIndex < kClocks; ++clockIndex) {
+            const Kind& kind = kClockKinds[clockIndex];
+            const Lag& lag = agent.lags[clockIndex].ticks <= agent.previousLags[clockIndex].ticks
+                                 ? agent.lags[clockIndex]
+                                 : agent.previousLags[clockIndex];
+            if (lag.ticks < kClockLag ||
+                newest[clockIndex] < agent.lags[clockIndex].clock + kClockLag) {
+                continue;
+            }
+            FindingBuilder finding(CauseCode::StateDiverged, Severity::Warning,
+                                   name + "|" + kind.name);
+            finding.text(phrase(kind.lags, name, lag.ticks, lag.leader))
+                .evidence(
+                    phrase("its clock is at {0}, and it was as far behind in the answer before",
+                           agent.lags[clockIndex].clock))
+                .advice(phrase("Look whether gossip reaches {0}; table exchanges alone bring it "
+                               "up to date only now and then.",
+                               name))
+                .node(name);
+            out.push_back(finding.build());
+        }
+    }
+}
+
+void SerfFindings::findStaleMembers(const ClusterSnapshot& snapshot,
+                                    std::vector<Finding>& out) const {
+    FirstSeenMap names;
+    for (const auto& entry : m_agents) {
+        names.insert(entry.second.failed.begin(), entry.second.failed.end());
+    }
+    for (const auto& entry : names) {
+        findStaleFailed(snapshot, entry.first, out);
+    }
+    for (const std::size_t member : snapshot.notable()) {
+        const std::string_view node = snapshot.matrix().members()[member];
+        if (names.count(node) == 0 && wasForcedToLeave(node)) {
+            findUnreaped(snapshot, member, out);
+        }
+    }
+}
+
+bool SerfFindings::wasForcedToLeave(std::string_view node) const {
+    return std::any_of(m_agents.begin(), m_agents.end(), [&](const auto& entry) {
+        return entry.second.left.find(node) != entry.second.left.end();
+    });
+}
+
+std::vector<std::string> SerfFindings::agentsListingLeft(const ClusterSnapshot& snapshot,
+                                                         const std::string& node) const {
+    std::vector<std::string> names;
+    for (const auto& [name, agent] : m_agents) {
+        if (agent.left.count(node) != 0 && snapshot.findResponder(name)) {
+            names.push_back(name);
+        }
+    }
+    return names;
+}
+
+void SerfFindings::findUnreaped(const ClusterSnapshot& snapshot, std::size_t member,
+                                std::vector<Finding>& out) const {
+    const std::string_view node = snapshot.matrix().members()[member];
+    const ObserversByState sides = snapshot.observersByState(member);
+    if (sides.dead.empty() || sides.liveCount() > 0 || sides.selfRow) {
+        return;
+    }
+    const std::vector<std::string> reporters = snapshot.responderNames(sides.dead);
+    FindingBuilder finding(CauseCode::StaleMember, Severity::Info, node);
+    finding.text(plural(reporters.size(),
+                        "{0} was made to leave; {1} still has it in the table as dead",
+                        "{0} was made to leave; {1} still have it in the table as dead", node,
+                        formatList(reporters)));
+    for (const std::size_t reporter : sides.dead) {
+        finding.evidence(
+            formatReport(snapshot.responderName(reporter), *snapshot.row(member, reporter)));
+    }
+    finding
+        .evidence(
+            formatLabeledNames(phrase("left"), agentsListingLeft(snapshot, std::string(node))))
+        .evidence(phrase("nobody holds it alive, so nobody brings it back"))
+        .advice(phrase(
+            "Nothing needs to be done: the dead are forgotten after half a minute to a minute."))
+        .node(node)
+        .nodes(reporters);
+    out.push_back(finding.build());
+}
+
+void SerfFindings::findStaleFailed(const ClusterSnapshot& snapshot, const std::string& node,
+                                   std::vector<Finding>& out) const {
+    std::vector<std::string> reporters;
+    const std::vector<std::string> departed = agentsListingLeft(snapshot, node);
+    base::Instant reportedAt = base::Instant::max();
+    for (const std::string& name : departed) {
+        reportedAt = std::min(reportedAt, m_agents.find(name)->second.left.find(node)->second);
+    }
+    for (const auto& [name, agent] : m_agents) {
+        const auto failed = agent.failed.find(node);
+        if (failed == agent.failed.end() || !snapshot.findResponder(name) || departed.empty()) {
+            continue;
+        }
+        const base::Instant due = std::max(reportedAt, failed->second) + snapshot.gossipTime();
+        if (agent.views > 1 && agent.polledAt >= due) {
+            reporters.push_back(name);
+        } else {
+            snapshot.requestRecheck(due);
+        }
+    }
+    if (reporters.empty() || departed.size() < reporters.size()) {
+        return;
+    }
+    FindingBuilder finding(CauseCode::StaleMember, Severity::Warning, node);
+    finding
+        .text(plural(reporters.size(), "{0} has left for {1}; {2} still lists it as failed",
+                     "{0} has left for {1}; {2} still list it as failed", node,
+                     counted(departed.size(), "{0} agent", "{0} agents"), formatList(reporters)))
+        .evidence(formatLabeledNames(phrase("left"), departed))
+        .evidence(plural(reporters.size(),
+                         "failed: {0}, which goes on trying to reach it and would take it back",
+                         "failed: {0}, which go on trying to reach it and would take it back",
+                         formatList(reporters, 16)))
+        .advice(
+            phrase("Check that {0} is permanently gone. If it is, run force-leave for it on {1}.",
+                   node, reporters[0]))
+        .node(node)
+        .nodes(reporters);
+    out.push_back(finding.build());
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,436 @@
+#include "engine/diagnosis/rules/checks/setting_findings.h"
+
+#include <algorithm>
+#include <set>
+#include <string_view>
+
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/rules/checks/version_findings.h"
+#include "engine/diagnosis/rules/finding_tracker.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Below three members nobody differs from the others.
+constexpr std::size_t kMinGroupSize = 3;
+/// A member probes seldom when its rate is below this part of the others' median, and then until it
+/// is above that one.
+constexpr double kSlowRateEnter = 0.6;
+constexpr double kSlowRateExit = 0.75;
+/// Pulses before its rate is compared, and those that it is read from: where probes are rarer than
+/// pulses, and some are for others (protocol.md 5.3), fewer tell nothing.
+constexpr std::size_t kMinRateSamples = 5;
+constexpr std::size_t kMaxRateSamples = 24;
+/// So many probes of whoever probes as the others do belong to a comparison.
+constexpr double kMinExpectedProbes = 12;
+
+/// Probes of a second in the profiles that probe most often, and a little for chance: whoever pings
+/// more often does it for others.
+constexpr double kMaxProbeRate = 1.15;
+
+/// One of so many may be ill while rates are compared.
+constexpr std::size_t kUnhealthyRatio = 8;
+
+/// Members by what they have, where nearly all (two thirds) have the same.
+struct Majority {
+    std::string value;
+    std::size_t size = 0;
+    /// What the others have instead, and who they are.
+    std::map<std::string, std::vector<std::string>> outliers;
+};
+
+/// Enough are compared, and so many of them are alike that the others are odd.
+bool isMajority(std::size_t alike, std::size_t all) {
+    return all >= kMinGroupSize && 3 * alike >= 2 * all;
+}
+
+std::optional<Majority> findMajority(
+    const std::map<std::string, std::vector<std::string>>& groups) {
+    if (groups.size() < 2) {
+        return std::nullopt;
+    }
+    std::size_t all = 0;
+    const auto* largest = &*groups.begin();
+    for (const auto& group : groups) {
+        all += group.second.size();
+        largest = group.second.size() > largest->second.size() ? &group : largest;
+    }
+    if (!isMajority(largest->second.size(), all)) {
+        return std::nullopt;
+    }
+    Majority majority{largest->first, largest->second.size(), groups};
+    majority.outliers.erase(majority.value);
+    return majority;
+}
+
+Phrase formatVersions(base::BytesView vsn) {
+    if (vsn.size() < 6) {
+        return phrase("no versions");
+    }
+    return phrase("protocol {0} (takes {1} to {2}), delegate {3} (takes {4} to {5})", vsn[2],
+                  vsn[0], vsn[1], vsn[5], vsn[3], vsn[4]);
+}
+
+Phrase formatPeerCount(std::size_t count) {
+    return counted(count, "{0} other member", "{0} other members");
+}
+
+/// Speaks the same and takes at least as much: no difference that anybody could notice.
+bool isCompatibleSuperset(base::BytesView other, base::BytesView typical) {
+    return other.size() >= 6 && typical.size() >= 6 && other[2] == typical[2] &&
+           other[5] == typical[5] && other[0] <= typical[0] && other[1] >= typical[1] &&
+           other[3] <= typical[3] && other[4] >= typical[4];
+}
+
+/// What our own nodes do is no fault of the cluster's.
+bool isSwimscopeNode(const ClusterSnapshot& snapshot, const std::string& name) {
+    const auto member = snapshot.matrix().findMember(name);
+    return member && snapshot.status(*member).isSwimscope();
+}
+
+/// It does not hold most others alive.
+bool hasLostMostPeers(const ClusterSnapshot& snapshot, std::size_t responder) {
+    const auto& rows = snapshot.view(responder).rows;
+    const auto alive = std::count_if(rows.begin(), rows.end(), [](const poller::ViewRow& row) {
+        return row.state == poller::ReportedState::Alive;
+    });
+    return 2 * static_cast<std::size_t>(alive) <= rows.size();
+}
+
+/// Whoever fails to reach somebody probes more seldom for a while (protocol.md 5.2) and has others
+/// ping for it, and somebody fails to reach this one, or the other way round.
+bool isUnhealthy(const ClusterSnapshot& snapshot, std::size_t member) {
+    const MemberStatus& status = snapshot.status(member);
+    const Reachability* reach = snapshot.reachability().find(status.name());
+    return !status.isSwimscope() && status.verdict() != Verdict::Left &&
+           (status.verdict() == Verdict::Suspect || status.history()->disputedSince ||
+            status.history()->currentAbsence || snapshot.recoveryCount(member) > 0 ||
+            (reach && (reach->unadvertisedAddress || reach->hasPacketLoss() || reach->isSilent() ||
+                       reach->isTcpOnly())));
+}
+
+}  // namespace
+
+TimingProfile classifyProfile(base::Duration probeTimeout) {
+    // Between the profiles' 200 ms, 500 ms and 3 s, with room for the way of the nack.
+    if (probeTimeout < 400ms) {
+        return TimingProfile::Local;
+    }
+    return probeTimeout < 1800ms ? TimingProfile::Lan : TimingProfile::Wan;
+}
+
+const char* profileName(TimingProfile profile) {
+    switch (profile) {
+        case TimingProfile::Local:
+            return "local";
+        case TimingProfile::Lan:
+            return "LAN";
+        case TimingProfile::Wan:
+            break;
+    }
+    return "WAN";
+}
+
+void SettingFindings::handleLinkProbe(const poller::LinkProbed& probe) {
+    const std::pair pair(probe.from, probe.to);
+    if (probe.verdict == poller::LinkProbed::Verdict::Reachable) {
+        m_linkFailures.erase(pair);
+    } else if (m_linkFailures.size() < kMaxLinks) {
+        ++m_linkFailures[pair];
+    }
+    if (!probe.probeTimeout ||
+        (m_timings.size() >= kMaxTracked && m_timings.count(probe.from) == 0)) {
+        return;
+    }
+    Timing& timing = m_timings[probe.from];
+    timing.probeTimeout = std::min(timing.probeTimeout, *probe.probeTimeout);
+    ++timing.nacks;
+}
+
+void SettingFindings::handleReverseProbe(const poller::ReverseProbeReceived& probe) {
+    if (probe.restarted) {
+        m_timings.erase(probe.node);
+    }
+    if ((!probe.probeCount && !probe.probeTimeout) ||
+        (m_timings.size() >= kMaxTracked && m_timings.count(probe.node) == 0)) {
+        return;
+    }
+    Timing& timing = m_timings[probe.node];
+    if (probe.probeTimeout) {
+        timing.probeTimeout = std::min(timing.probeTimeout, *probe.probeTimeout);
+        ++timing.nacks;
+    }
+    if (!probe.probeCount) {
+        return;
+    }
+    timing.probeCounts.push_back(*probe.probeCount);
+    if (timing.probeCounts.size() > kMaxRateSamples) {
+        timing.probeCounts.pop_front();
+    }
+}
+
+std::optional<poller::ProbeCount> SettingFindings::Timing::total() const {
+    if (probeCounts.size() < kMinRateSamples) {
+        return std::nullopt;
+    }
+    poller::ProbeCount all;
+    for (const poller::ProbeCount& entry : probeCounts) {
+        all.probes += entry.probes;
+        all.period += entry.period;
+    }
+    return all;
+}
+
+std::optional<base::Duration> SettingFindings::probeTimeout(std::string_view node) const {
+    const auto known = m_timings.find(node);
+    if (known == m_timings.end() || known->second.nacks < 2) {
+        return std::nullopt;
+    }
+    return known->second.probeTimeout;
+}
+
+void SettingFindings::find(const ClusterSnapshot& snapshot, std::vector<Finding>& out) {
+    checkTiming(snapshot, out);
+    checkProbeRate(snapshot, out);
+    checkEncryption(snapshot, out);
+    checkKeys(snapshot, out);
+    checkVersions(snapshot, out);
+}
+
+void SettingFindings::checkTiming(const ClusterSnapshot& snapshot,
+                                  std::vector<Finding>& out) const {
+    std::map<std::string, std::vector<std::string>> groups;
+    for (const auto& [name, timing] : m_timings) {
+        if (const auto timeout = probeTimeout(name); timeout && !isSwimscopeNode(snapshot, name)) {
+            groups[profileName(classifyProfile(*timeout))].push_back(name);
+        }
+    }
+    const std::optional<Majority> majority = findMajority(groups);
+    if (!majority) {
+        return;
+    }
+    for (const auto& [profile, names] : majority->outliers) {
+        for (const std::string& name : names) {
+            FindingBuilder finding(CauseCode::SettingDiffers, Severity::Warning, "timing|" + name);
+            finding
+                .text(phrase("{0} waits {1} for an answer to its probes, which is {2} timing; {3} "
+                             "have {4} timing",
+                             name, formatDuration(*probeTimeout(name)), profile,
+                             formatPeerCount(majority->size), majority->value))
+                .evidence(counted(m_timings.find(name)->second.nacks,
+                                  "read off the nacks of borrowed pings, {0} time",
+                                  "read off the nacks of borrowed pings, {0} times"))
+                .advice(phrase("Give all members one profile: mixed timing makes members flap."))
+                .node(name);
+            out.push_back(finding.build());
+        }
+    }
+}
+
+void SettingFindings::checkProbeRate(const ClusterSnapshot& snapshot, std::vector<Finding>& out) {
+    std::vector<double> rates;
+    for (const auto& [name, timing] : m_timings) {
+        if (const auto all = timing.total()) {
+            rates.push_back(all->perSecond());
+        }
+    }
+    const bool linksFail = std::any_of(m_linkFailures.begin(), m_linkFailures.end(),
+                                       [](const auto& link) { return link.second > 1; });
+    if (rates.size() < kMinGroupSize) {
+        return;
+    }
+    std::set<std::string_view> unhealthy;
+    for (const std::size_t member : snapshot.notable()) {
+        if (isUnhealthy(snapshot, member)) {
+            unhealthy.insert(snapshot.memberName(member));
+        }
+    }
+    const auto middle = rates.begin() + static_cast<std::ptrdiff_t>(rates.size() / 2);
+    std::nth_element(rates.begin(), middle, rates.end());
+    // Where many are ill, all probe more seldom and ping for each other, and a rate tells nothing
+    // of a setting.
+    const bool ratesAreReliable = !linksFail &&
+                                  kUnhealthyRatio * unhealthy.size() <= snapshot.memberCount() &&
+                                  *middle <= kMaxProbeRate;
+    for (auto& [name, timing] : m_timings) {
+        const std::optional<poller::ProbeCount> all = timing.total();
+        const double limit = (timing.probesSlowly ? kSlowRateExit : kSlowRateEnter) * *middle;
+        const bool slow = all && all->perSecond() < limit &&
+                          *middle * base::toSeconds(all->period) >= kMinExpectedProbes;
+        // What was told before holds while nothing new can be told.
+        timing.probesSlowly =
+            slow && (timing.probesSlowly || (ratesAreReliable && !unhealthy.contains(name)));
+        if (!timing.probesSlowly || isSwimscopeNode(snapshot, name)) {
+            continue;
+        }
+        FindingBuilder finding(CauseCode::SettingDiffers, Severity::Warning, "rate|" + name);
+        finding
+            .text(phrase("{0} probes every {1}, the others about every {2}", name,
+                         formatDuration(base::Duration(
+                             static_cast<std::int64_t>(1e9 / std::max(all->perSecond(), 0.001)))),
+                         formatDuration(base::Duration(static_cast<std::int64_t>(1e9 / *middle)))))
+            .evidence(phrase("read off the numbers of its pings"))
+            .advice(
+                phrase("Either its probe interval is another, or its health is poor and it slows "
+                       "down: look at its load and its timing."))
+            .node(name);
+        out.push_back(finding.build());
+    }
+}
+
+void SettingFindings::checkEncryption(const ClusterSnapshot& snapshot,
+                                      std::vector<Finding>& out) const {
+    std::vector<std::string> names;
+    std::vector<std::string> encrypting;
+    for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
+        if (!isSwimscopeNode(snapshot, snapshot.responderName(responder))) {
+            (snapshot.view(responder).encrypted ? encrypting : names)
+                .push_back(snapshot.responderName(responder));
+        }
+    }
+    if (names.empty() || encrypting.empty()) {
+        return;
+    }
+    FindingBuilder finding(CauseCode::PartlyEncrypted, Severity::Warning, "encryption");
+    finding
+        .text(plural(names.size(), "{0} answers in the clear, {1}", "{0} answer in the clear, {1}",
+                     formatList(names),
+                     counted(encrypting.size(), "{0} other member answers encrypted",
+                             "{0} other members answer encrypted")))
+        .evidence(formatLabeledNames(phrase("in the clear"), names))
+        .evidence(formatLabeledNames(phrase("encrypted"), encrypting))
+        .advice(phrase("Give all members the key, and switch verification on when all have it."))
+        .nodes(names);
+    out.push_back(finding.build());
+}
+
+void SettingFindings::checkKeys(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const {
+    std::map<std::size_t, std::vector<std::size_t>> byKey;
+    std::vector<std::string> withFirst;
+    for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
+        const poller::MemberView& view = snapshot.view(responder);
+        if (view.encrypted && !isSwimscopeNode(snapshot, snapshot.responderName(responder))) {
+            byKey[view.keyIndex].push_back(responder);
+        } else if (view.encrypted && view.keyIndex == 0) {
+            withFirst.push_back(snapshot.responderName(responder));
+        }
+    }
+    if (byKey.size() == 1 && byKey.begin()->first > 0 && !withFirst.empty()) {
+        const auto& [key, responders] = *byKey.begin();
+        out.push_back(
+            FindingBuilder(CauseCode::KeyOrder, Severity::Info, "key")
+                .text(plural(withFirst.size(),
+                             "{0} encrypts with the first of our keys, and {1} with number {2}",
+                             "{0} encrypt with the first of our keys, and {1} with number {2}",
+                             formatList(withFirst), formatPeerCount(responders.size()), key + 1))
+                .advice(phrase("Put that key first, before the others drop the first one."))
+                .nodes(withFirst)
+                .build());
+    }
+    if (byKey.size() < 2) {
+        return;
+    }
+    const std::size_t typical =
+        std::max_element(byKey.begin(), byKey.end(), [](const auto& entry, const auto& other) {
+            return entry.second.size() < other.second.size();
+        })->first;
+    std::vector<std::string> behind;
+    std::vector<std::string> isolated;
+    for (const auto& [key, responders] : byKey) {
+        for (const std::size_t responder : responders) {
+            const auto member = snapshot.matrix().findMember(snapshot.responderName(responder));
+            if (key == typical) {
+                continue;
+            }
+            behind.push_back(snapshot.responderName(responder));
+            if (hasLostMostPeers(snapshot, responder) ||
+                (member && snapshot.status(*member).history()->disputedSince)) {
+                isolated.push_back(snapshot.responderName(responder));
+            }
+        }
+    }
+    FindingBuilder finding(CauseCode::KeyMismatch,
+                           isolated.empty() ? Severity::Info : Severity::Critical, "key");
+    if (isolated.empty()) {
+        // Who keeps a key ring puts the newest key first, and most have followed by then.
+        const Phrase majorityText = formatPeerCount(byKey[typical].size());
+        finding
+            .text(typical == 0 && byKey[typical].size() > behind.size()
+                      ? plural(behind.size(),
+                               "{0} still encrypts with the old key, {1} with the new one",
+                               "{0} still encrypt with the old key, {1} with the new one",
+                               formatList(behind), majorityText)
+                      : plural(behind.size(), "{0} writes with another key than {1}",
+                               "{0} write with another key than {1}", formatList(behind),
+                               majorityText))
+            .advice(phrase("Finish the change of keys, if one is under way."));
+    } else {
+        finding
+            .text(plural(isolated.size(),
+                         "{0} has not learnt the key with which the others write, and reads nobody",
+                         "{0} have not learnt the key with which the others write, and read nobody",
+                         formatList(isolated)))
+            .advice(phrase("Install the key of the others on {0}; the process runs, so do not "
+                           "remove it.",
+                           formatList(isolated)));
+    }
+    for (const auto& [key, responders] : byKey) {
+        finding.evidence(phrase("our key number {0} opens what {1} sent", key + 1,
+                                formatList(snapshot.responderNames(responders), 12)));
+    }
+    for (const std::string& name : isolated.empty() ? behind : isolated) {
+        finding.culprit(name);
+    }
+    out.push_back(finding.build());
+}
+
+void SettingFindings::checkVersions(const ClusterSnapshot& snapshot,
+                                    std::vector<Finding>& out) const {
+    if (snapshot.memberIndex().versionSamples.size() < 2) {
+        return;
+    }
+    VersionGroups groups = groupByVersions(snapshot);
+    std::size_t all = 0;
+    for (auto& group : groups) {
+        std::erase_if(
+            group, [&](std::size_t member) { return snapshot.verdict(member) != Verdict::Alive; });
+        all += group.size();
+    }
+    const auto typical =
+        std::max_element(groups.begin(), groups.end(),
+                         [](const auto& a, const auto& b) { return a.size() < b.size(); });
+    if (typical == groups.end() || typical->size() == all || !isMajority(typical->size(), all)) {
+        return;
+    }
+    const base::BytesView ordinary = snapshot.status(typical->front()).identity()->versionBytes();
+    for (const auto& group : groups) {
+        if (&group == &*typical || group.empty()) {
+            continue;
+        }
+        const base::BytesView versions = snapshot.status(group.front()).identity()->versionBytes();
+        if (isCompatibleSuperset(versions, ordinary)) {
+            continue;
+        }
+        std::vector<std::string> names;
+        for (const std::size_t member : group) {
+            names.emplace_back(snapshot.memberName(member));
+        }
+        const Phrase message = formatVersions(versions);
+        FindingBuilder finding(CauseCode::VersionDiffers, Severity::Info,
+                               "versions|" + message.english());
+        finding
+            .text(plural(names.size(), "{0} speaks {1}; {2} speak {3}",
+                         "{0} speak {1}; {2} speak {3}", formatList(names), message,
+                         formatPeerCount(typical->size()), formatVersions(ordinary)))
+            .evidence(formatLabeledNames(message, names))
+            .advice(phrase("Finish the upgrade, if one is under way."))
+            .nodes(names);
+        out.push_back(finding.build());
+    }
+}
+
+}  // namespace swimscope::diagnosis

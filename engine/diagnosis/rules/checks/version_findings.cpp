@@ -1,0 +1,229 @@
+#include "engine/diagnosis/rules/checks/version_findings.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <string>
+#include <utility>
+
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/rules/finding_tracker.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// Where min, max and current of the protocol and of the delegate stand in the six bytes.
+struct Kind {
+    const char* name;
+    std::size_t offset;
+    base::Template<0> none;
+    base::Template<2> some;
+};
+constexpr Kind kKinds[] = {
+    {"protocol", 0, base::Template<0>("no protocol version fits all"),
+     base::Template<2>("only protocol {0} to {1} fits all")},
+    {"delegate protocol", 3, base::Template<0>("no delegate protocol version fits all"),
+     base::Template<2>("only delegate protocol {0} to {1} fits all")}};
+
+struct NodeVersions {
+    std::string_view name;
+    /// min, max, current; zeros where it announces none.
+    std::array<std::uint8_t, 6> versions{};
+    bool complete = false;
+    bool alive = false;
+};
+
+NodeVersions readVersions(const ClusterSnapshot& snapshot, std::size_t member) {
+    const base::BytesView versions = snapshot.status(member).identity()->versionBytes();
+    NodeVersions node{snapshot.memberName(member)};
+    node.alive = snapshot.verdict(member) == Verdict::Alive;
+    node.complete = versions.size() >= 6;
+    if (node.complete) {
+        std::copy_n(versions.begin(), 6, node.versions.begin());
+    }
+    return node;
+}
+
+struct Range {
+    std::uint8_t lowest = 0;
+    std::uint8_t highest = 255;
+};
+
+Range commonRange(const std::vector<NodeVersions>& all, const Kind& kind) {
+    Range range;
+    for (const NodeVersions& node : all) {
+        if (node.alive && node.complete) {
+            range.lowest = std::max(range.lowest, node.versions[kind.offset]);
+            range.highest = std::min(range.highest, node.versions[kind.offset + 1]);
+        }
+    }
+    return range;
+}
+
+Phrase formatVersionRange(const NodeVersions& node, const Kind& kind) {
+    if (!node.complete) {
+        return phrase("{0} announces no versions, which counts as speaking 0", node.name);
+    }
+    return phrase("{0} speaks {1} and takes {2} to {3}", node.name, node.versions[kind.offset + 2],
+                  node.versions[kind.offset], node.versions[kind.offset + 1]);
+}
+
+bool contains(const Range& range, std::uint8_t version) {
+    return range.lowest <= version && version <= range.highest;
+}
+
+/// All speak what all take.
+bool areCompatible(const std::vector<NodeVersions>& all, const Kind& kind) {
+    const Range range = commonRange(all, kind);
+    return std::all_of(all.begin(), all.end(), [&](const NodeVersions& node) {
+        return contains(range, node.versions[kind.offset + 2]);
+    });
+}
+
+/// Whoever speaks outside the range, and whoever sets the ends that they miss.
+struct Conflict {
+    std::vector<const NodeVersions*> outside;
+    std::vector<const NodeVersions*> narrowing;
+};
+
+/// Where nobody's range holds what all speak, the usual range is the measure.
+std::vector<const NodeVersions*> findOutliers(const std::vector<NodeVersions>& all,
+                                              const Kind& kind) {
+    const auto rangeOf = [&kind](const NodeVersions& node) {
+        return Range{node.versions[kind.offset], node.versions[kind.offset + 1]};
+    };
+    std::map<std::pair<std::uint8_t, std::uint8_t>, std::size_t> counts;
+    Range typical;
+    std::size_t maxCount = 0;
+    for (const NodeVersions& node : all) {
+        const Range range = rangeOf(node);
+        const std::size_t count = ++counts[{range.lowest, range.highest}];
+        if (node.alive && node.complete && count > maxCount) {
+            maxCount = count;
+            typical = range;
+        }
+    }
+    std::vector<const NodeVersions*> outliers;
+    for (const NodeVersions& node : all) {
+        if (!contains(typical, node.versions[kind.offset + 2])) {
+            outliers.push_back(&node);
+        }
+    }
+    return outliers;
+}
+
+Conflict findConflict(const std::vector<NodeVersions>& all, const Kind& kind, const Range& range) {
+    Conflict conflict;
+    if (range.lowest > range.highest) {
+        conflict.outside = findOutliers(all, kind);
+    }
+    if (!conflict.outside.empty()) {
+        return conflict;
+    }
+    bool below = false;
+    bool above = false;
+    for (const NodeVersions& node : all) {
+        const std::uint8_t current = node.versions[kind.offset + 2];
+        if (!contains(range, current)) {
+            conflict.outside.push_back(&node);
+            below = below || current < range.lowest;
+            above = above || current > range.highest;
+        }
+    }
+    for (const NodeVersions& node : all) {
+        if (node.alive && node.complete &&
+            ((below && node.versions[kind.offset] == range.lowest) ||
+             (above && node.versions[kind.offset + 1] == range.highest))) {
+            conflict.narrowing.push_back(&node);
+        }
+    }
+    return conflict;
+}
+
+/// The culprits, told unless they are those told before.
+std::vector<std::string> reportConflict(const std::vector<NodeVersions>& all, const Kind& kind,
+                                        const std::vector<std::string>& alreadyReported,
+                                        std::vector<Finding>& out) {
+    const Range range = commonRange(all, kind);
+    const auto [incompatible, narrowing] = findConflict(all, kind, range);
+    if (incompatible.empty()) {
+        return {};
+    }
+    // Whoever is fewer is the odd one: those outside the range, or those who make it so narrow.
+    const bool narrowed = !narrowing.empty() && narrowing.size() < incompatible.size();
+    const auto& culprits = narrowed ? narrowing : incompatible;
+    std::vector<std::string> names;
+    for (const NodeVersions* node : culprits) {
+        names.emplace_back(node->name);
+    }
+    if (names == alreadyReported) {
+        return names;
+    }
+    Phrase bounds = range.lowest > range.highest ? phrase(kind.none)
+                                                 : phrase(kind.some, range.lowest, range.highest);
+    FindingBuilder finding(CauseCode::VersionDiffers, Severity::Critical, kind.name);
+    finding.text(phrase("table exchanges are refused: {0}, and {1}", bounds,
+                        culprits.size() == 1 ? formatVersionRange(*culprits[0], kind)
+                        : narrowed           ? phrase("{0} narrow the range", formatList(names))
+                                             : phrase("{0} speak another", formatList(names))));
+    for (const NodeVersions* node : culprits) {
+        Phrase line = formatVersionRange(*node, kind);
+        finding.evidence(node->alive ? line : phrase("{0} (not alive: it counts)", line));
+    }
+    for (const NodeVersions* node : narrowed ? incompatible : narrowing) {
+        finding.evidence(formatVersionRange(*node, kind));
+    }
+    finding
+        .advice(phrase("Upgrade or reconfigure {0}; a dead one blocks until it is forgotten.",
+                       formatList(names)))
+        .nodes(names);
+    out.push_back(finding.build());
+    return names;
+}
+
+}  // namespace
+
+VersionGroups groupByVersions(const ClusterSnapshot& snapshot) {
+    VersionGroups groups(MemberTraits::kOverflowId);
+    for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
+        const MemberTraits& traits = snapshot.traits(member);
+        if (!traits.hasRecord || traits.isSwimscope) {
+            continue;
+        }
+        if (traits.versionId != MemberTraits::kOverflowId) {
+            groups[traits.versionId].push_back(member);
+        } else {
+            groups.push_back({member});
+        }
+    }
+    std::erase_if(groups, [](const auto& group) { return group.empty(); });
+    return groups;
+}
+
+void findVersionConflicts(const ClusterSnapshot& snapshot, std::vector<Finding>& out) {
+    // One of each kind shows whether all can speak to all; only the living make the range narrow.
+    std::vector<NodeVersions> kinds;
+    for (const std::size_t member : snapshot.memberIndex().versionSamples) {
+        kinds.push_back(readVersions(snapshot, member));
+    }
+    if (std::all_of(std::begin(kKinds), std::end(kKinds),
+                    [&kinds](const Kind& kind) { return areCompatible(kinds, kind); })) {
+        return;
+    }
+    std::vector<std::size_t> members;
+    for (const auto& group : groupByVersions(snapshot)) {
+        members.insert(members.end(), group.begin(), group.end());
+    }
+    std::sort(members.begin(), members.end());
+    std::vector<NodeVersions> all;
+    for (const std::size_t member : members) {
+        all.push_back(readVersions(snapshot, member));
+    }
+    std::vector<std::string> alreadyReported;
+    for (const Kind& kind : kKinds) {
+        alreadyReported = reportConflict(all, kind, alreadyReported, out);
+    }
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,323 @@
+#include "engine/diagnosis/rules/finding_tracker.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/limits.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// What comes back within this has not been over.
+constexpr base::Duration kReopenWindow = std::chrono::seconds(30);
+
+/// While some lose a member and others find it again, one look may show neither; and one that
+/// misses a round of looking shows nothing of its state.
+constexpr base::Duration kShortLinger = std::chrono::milliseconds(1500);
+
+/// Until everybody was read once more: a round begins five seconds after the last one, and takes
+/// time itself.
+constexpr base::Duration kNextPollRound = std::chrono::seconds(7);
+
+/// What is seen and not explained tells less than a cause.
+bool isUnexplained(const Finding& finding) {
+    return finding.cause == CauseCode::Unreachable || finding.cause == CauseCode::Suspected;
+}
+
+/// Read off what is lost or doubted now and then, or off who of several answers: there are moments
+/// in which nothing shows it.
+bool isIntermittent(const Finding& finding) {
+    switch (finding.cause) {
+        case CauseCode::LinkBroken:
+            // Of a pair that was measured it is known.
+            return finding.subject == "cluster";
+        case CauseCode::FalseSuspicions:
+        case CauseCode::PacketLoss:
+        case CauseCode::Flapping:
+        case CauseCode::CrashLoop:
+        case CauseCode::SettingDiffers:
+        case CauseCode::SlowLink:
+        case CauseCode::DuplicateName:
+        case CauseCode::DuplicateAddress:
+            return true;
+        default:
+            return false;
+    }
+}
+
+bool hasCulprit(const Finding& finding, const std::string& name) {
+    const auto culprits = finding.nodes.begin() + static_cast<std::ptrdiff_t>(finding.culpritCount);
+    return std::find(finding.nodes.begin(), culprits, name) != culprits;
+}
+
+/// For how long its end is only a lull: for whoever was wrong about others before, where one
+/// trouble follows the other, and for a doubt, which may come back with the next look. A restart
+/// that is done is done.
+base::Duration dormancyPeriod(const Finding& finding, bool isRecurring) {
+    return finding.cause == CauseCode::FalseSuspicions             ? 4 * kReopenWindow
+           : isRecurring && finding.cause != CauseCode::Restarting ? kReopenWindow
+           : finding.cause == CauseCode::Suspected                 ? kNextPollRound
+                                                                   : base::Duration();
+}
+
+std::vector<std::string> listCulprits(const Finding& finding) {
+    const std::size_t count =
+        std::min({finding.culpritCount, finding.nodes.size(), kMaxFindingNodes});
+    return {finding.nodes.begin(), finding.nodes.begin() + static_cast<std::ptrdiff_t>(count)};
+}
+
+/// Nobody is accused of what is not so at this moment, and nothing is advised against it.
+Finding makeDormant(const Finding& finding) {
+    Finding remark = finding;
+    remark.severity = Severity::Info;
+    remark.advisesRemoval = false;
+    remark.text = base::phrase("just over, unless it comes back: {0}", finding.text);
+    remark.advice = base::phrase("Wait a little: if it does not come back, this goes by itself.");
+    return remark;
+}
+
+/// It is the one that was there before.
+void inheritOnset(const Finding& before, Finding& finding) {
+    finding.since = before.since;
+    finding.sinceIsUpperBound = before.sinceIsUpperBound;
+}
+
+bool ranksBefore(const Finding& a, const Finding& b) {
+    const bool plainA = isUnexplained(a);
+    const bool plainB = isUnexplained(b);
+    return std::tie(b.severity, plainA, a.since, a.cause, a.subject) <
+           std::tie(a.severity, plainB, b.since, b.cause, b.subject);
+}
+
+}  // namespace
+
+void FindingTracker::update(base::Instant now, std::vector<Finding> findings) {
+    std::map<Key, Finding> before;
+    for (Finding& finding : m_findings) {
+        before.emplace(Key{finding.cause, finding.subject}, std::move(finding));
+    }
+    m_findings.clear();
+    std::set<Key> seenKeys;
+    std::map<Key, Tracking> trackings;
+    for (Finding& finding : findings) {
+        Key key{finding.cause, finding.subject};
+        if (!seenKeys.insert(key).second) {
+            continue;
+        }
+        Tracking tracking;
+        tracking.lastSeen = now;
+        if (const auto known = before.find(key); known != before.end()) {
+            inheritOnset(known->second, finding);
+            before.erase(known);
+        } else if (const auto previous = reopen(now, key)) {
+            inheritOnset(*previous, finding);
+        } else {
+            if (finding.since == base::Instant{}) {
+                finding.since = now;
+            }
+            m_changes.push_back({Change::Kind::FindingBegan,
+                                 finding.since,
+                                 {},
+                                 finding.severity,
+                                 finding.text,
+                                 listCulprits(finding)});
+        }
+        if (finding.nodes.size() > kMaxFindingNodes) {
+            finding.nodes.resize(kMaxFindingNodes);
+            finding.culpritCount = std::min(finding.culpritCount, kMaxFindingNodes);
+        }
+        trackings.emplace(std::move(key), std::move(tracking));
+        m_findings.push_back(std::move(finding));
+    }
+    const bool isRecurring =
+        before.size() > 1 ||
+        (!m_resolved.empty() && now < *m_resolved.front().until + 2 * kReopenWindow);
+    for (auto& [key, finding] : before) {
+        Tracking& tracking = m_tracking[key];
+        if (shouldLinger(now, tracking, finding)) {
+            m_findings.push_back(std::move(finding));
+            trackings.emplace(key, std::move(tracking));
+        } else if (m_findings.empty() &&
+                   now < tracking.lastSeen +
+                             dormancyPeriod(tracking.dormant ? *tracking.dormant : finding,
+                                            isRecurring)) {
+            tracking.dormant = tracking.dormant.value_or(std::move(finding));
+            m_findings.push_back(makeDormant(*tracking.dormant));
+            trackings.emplace(key, std::move(tracking));
+        } else {
+            resolve(tracking.dormant ? tracking.lastSeen : now,
+                    tracking.dormant.value_or(std::move(finding)));
+        }
+    }
+    m_tracking = std::move(trackings);
+    std::sort(m_findings.begin(), m_findings.end(), ranksBefore);
+    if (m_findings.size() > kMaxFindings) {
+        m_findings.resize(kMaxFindings);
+    }
+}
+
+bool FindingTracker::shouldLinger(base::Instant now, const Tracking& tracking,
+                                  const Finding& finding) const {
+    const bool skips =
+        finding.cause == CauseCode::Isolated || finding.cause == CauseCode::StateDiverged;
+    const base::Duration lingerTime = isIntermittent(finding) ? kReopenWindow
+                                      : skips                 ? kShortLinger
+                                                              : base::Duration();
+    return !tracking.dormant && now < tracking.lastSeen + lingerTime && !isSuperseded(finding);
+}
+
+bool FindingTracker::isSuperseded(const Finding& finding) const {
+    return std::any_of(m_findings.begin(), m_findings.end(), [&finding](const Finding& other) {
+        // Who is on one side of a split doubts the other side with good reason.
+        if (other.cause == CauseCode::Partition && other.severity == Severity::Critical) {
+            return std::find(other.nodes.begin(), other.nodes.end(), finding.subject) !=
+                   other.nodes.end();
+        }
+        const std::size_t named = other.severity == Severity::Info ? 1 : finding.nodes.size();
+        const std::size_t all = std::min(named, finding.nodes.size());
+        return std::any_of(finding.nodes.begin(),
+                           finding.nodes.begin() + static_cast<std::ptrdiff_t>(all),
+                           [&other](const auto& name) { return hasCulprit(other, name); });
+    });
+}
+
+void FindingTracker::resolve(base::Instant at, Finding finding) {
+    m_changes.push_back({Change::Kind::FindingEnded,
+                         at,
+                         {},
+                         Severity::Info,
+                         base::phrase("over: {0}", finding.text),
+                         listCulprits(finding)});
+    finding.until = at;
+    m_resolved.insert(m_resolved.begin(), std::move(finding));
+    if (m_resolved.size() > kMaxResolvedFindings) {
+        m_resolved.pop_back();
+    }
+}
+
+std::optional<Finding> FindingTracker::reopen(base::Instant now, const Key& key) {
+    // Members have answered in between: that one is over, and this is another outage of ours.
+    if (key.first == CauseCode::ConnectionLost) {
+        return std::nullopt;
+    }
+    const auto known =
+        std::find_if(m_resolved.begin(), m_resolved.end(), [&](const Finding& finding) {
+            return finding.cause == key.first && finding.subject == key.second;
+        });
+    if (known == m_resolved.end() || now > *known->until + kReopenWindow) {
+        return std::nullopt;
+    }
+    Finding previous = std::move(*known);
+    m_resolved.erase(known);
+    return previous;
+}
+
+FindingBuilder::FindingBuilder(CauseCode cause, Severity severity, std::string_view subject) {
+    m_finding.cause = cause;
+    m_finding.severity = severity;
+    m_finding.subject = subject;
+}
+
+FindingBuilder::FindingBuilder(Finding finding) : m_finding(std::move(finding)) {
+    m_lines = m_finding.evidence.size();
+    m_evidenceFull = m_lines >= kMaxEvidenceLines;
+}
+
+FindingBuilder& FindingBuilder::text(base::Phrase text) {
+    m_finding.text = std::move(text);
+    return *this;
+}
+
+FindingBuilder& FindingBuilder::evidence(base::Phrase line) {
+    if (!m_evidenceFull && ++m_lines < kMaxEvidenceLines) {
+        m_finding.evidence.push_back(std::move(line));
+    }
+    return *this;
+}
+
+FindingBuilder& FindingBuilder::advice(base::Phrase advice) {
+    m_finding.advice = std::move(advice);
+    return *this;
+}
+
+FindingBuilder& FindingBuilder::culprit(std::string_view name) {
+    node(name);
+    m_finding.culpritCount = m_finding.nodes.size();
+    return *this;
+}
+
+FindingBuilder& FindingBuilder::node(std::string_view name) {
+    constexpr std::size_t kFew = 32;
+    auto& nodes = m_finding.nodes;
+    if (nodes.size() < kFew) {
+        if (std::find(nodes.begin(), nodes.end(), name) == nodes.end()) {
+            nodes.emplace_back(name);
+        }
+        return *this;
+    }
+    if (m_nodeSet.empty()) {
+        m_nodeSet.insert(nodes.begin(), nodes.end());
+    }
+    if (m_nodeSet.emplace(name).second) {
+        nodes.emplace_back(name);
+    }
+    return *this;
+}
+
+FindingBuilder& FindingBuilder::nodes(const std::vector<std::string>& names) {
+    // Of a large cluster they come in order, and none twice.
+    const auto notBefore = [](const std::string& a, const std::string& b) { return a >= b; };
+    if (m_finding.nodes.empty() &&
+        std::adjacent_find(names.begin(), names.end(), notBefore) == names.end()) {
+        m_finding.nodes = names;
+        return *this;
+    }
+    for (const std::string& name : names) {
+        node(name);
+    }
+    return *this;
+}
+
+FindingBuilder& FindingBuilder::since(base::Instant since, bool sinceIsUpperBound) {
+    m_finding.since = since;
+    m_finding.sinceIsUpperBound = sinceIsUpperBound;
+    return *this;
+}
+
+FindingBuilder& FindingBuilder::sinceEarliest(base::Instant since) {
+    if (m_finding.since == base::Instant{} || since < m_finding.since) {
+        this->since(since);
+    }
+    return *this;
+}
+
+FindingBuilder& FindingBuilder::markAsRemoval() {
+    m_finding.advisesRemoval = true;
+    return *this;
+}
+
+Finding FindingBuilder::build() {
+    if (m_finding.culpritCount == 0 && !m_finding.nodes.empty()) {
+        m_finding.culpritCount = 1;
+    }
+    if (!m_evidenceFull && m_lines >= kMaxEvidenceLines) {
+        const std::size_t rest = m_lines - m_finding.evidence.size();
+        m_finding.evidence.push_back(base::phrase("and {0} more", rest));
+    }
+    return std::move(m_finding);
+}
+
+FindingBuilder makeUdpBlockedFinding(std::string_view name) {
+    FindingBuilder finding(CauseCode::UdpBlocked, Severity::Warning, name);
+    finding.text(phrase("{0} answers over TCP, but no ping reaches it: UDP is blocked", name))
+        .advice(phrase(
+            "Open UDP for the gossip port of {0}, both ways; members with blocked UDP flap.", name))
+        .culprit(name);
+    return finding;
+}
+
+}  // namespace swimscope::diagnosis

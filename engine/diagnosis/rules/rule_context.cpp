@@ -1,0 +1,314 @@
+#include "engine/diagnosis/rules/rule_context.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/rules/addresses.h"
+#include "engine/swim/membership/transition.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// One lost answer is none; two in a row are, where somebody looks again.
+constexpr std::uint32_t kMinFailures = 2;
+constexpr base::Duration kMinFailureTime = std::chrono::seconds(5);
+
+class SymptomCollector {
+public:
+    explicit SymptomCollector(const RuleContext& context)
+        : m_context(context), m_snapshot(context.snapshot) {}
+
+    std::vector<Symptom> collect() {
+        for (std::size_t responder = 0; responder < m_snapshot.responderCount(); ++responder) {
+            const auto row = m_snapshot.matrix().findMember(m_snapshot.responderName(responder));
+            m_swimscopeObservers += row && m_snapshot.status(*row).isSwimscope() ? 1 : 0;
+        }
+        for (const std::size_t member : m_snapshot.notable()) {
+            m_member = member;
+            const MemberStatus& status = m_snapshot.status(m_member);
+            if (!status.isSwimscope()) {
+                checkReportedStates(status);
+                checkReachability(status);
+            }
+        }
+        for (const Finding& link : m_context.badLinks) {
+            m_symptoms.push_back({SymptomKind::LinkDown, link.nodes.front(),
+                                  link.nodes.size() > 1 ? link.nodes[1] : std::string(), link.text,
+                                  link.since});
+        }
+        return std::move(m_symptoms);
+    }
+
+private:
+    void checkReportedStates(const MemberStatus& status) {
+        const Tally tally = m_snapshot.matrix().tally(m_member);
+        const bool left = status.verdict() == Verdict::Left && !status.nodeVerdict().disputed;
+        if (left || (tally.alive == tally.all() && tally.all() > 0) ||
+            onlySwimscopeDisagrees(tally)) {
+            return checkGossip(status);
+        }
+        if (tally.listed() == 0) {
+            return checkReaped(status);
+        }
+        // A doubt about somebody who answers speaks of the one who has it as well.
+        const std::string by = m_snapshot.isResponding(m_member)
+                                   ? m_context.suspicions.firstSuspecter(m_snapshot, m_member)
+                                   : std::string();
+        if (tally.dead > 0) {
+            add(SymptomKind::ReportedDead,
+                status.incarnation() == swim::kMaxIncarnation
+                    ? phrase("{0} is held dead by {1} of {2} at the highest incarnation there "
+                             "is: no refutation is possible",
+                             status.name(), tally.dead, formatObserverCount(tally.all()))
+                    : phrase("{0} is held dead by {1} of {2}", status.name(), tally.dead,
+                             formatObserverCount(tally.all())),
+                onsets()[m_member].dead, by);
+        }
+        if (tally.suspect > 0) {
+            add(SymptomKind::ReportedSuspect,
+                phrase("{0} is suspected by {1} of {2}", status.name(), tally.suspect,
+                       formatObserverCount(tally.all())),
+                onsets()[m_member].suspect, by);
+        } else if (tally.dead == 0) {
+            checkGossip(status);
+        }
+        if (tally.dead == 0 && tally.left + tally.absent > 0) {
+            const ObserversByState sides = m_snapshot.observersByState(m_member);
+            checkLeftButResponding(status, sides);
+            checkMissing(status, sides);
+        }
+    }
+
+    /// Our own nodes come and go, and what they have not learnt yet is nobody's trouble.
+    bool onlySwimscopeDisagrees(const Tally& tally) const {
+        const std::size_t dissenters = tally.all() - tally.alive;
+        if (m_swimscopeObservers == 0 || dissenters > m_swimscopeObservers || tally.alive == 0) {
+            return false;
+        }
+        const ObserversByState sides = m_snapshot.observersByState(m_member);
+        const auto isSwimscopeNode = [this](std::size_t responder) {
+            const auto row = m_snapshot.matrix().findMember(m_snapshot.responderName(responder));
+            return row && m_snapshot.status(*row).isSwimscope();
+        };
+        return std::all_of(sides.dead.begin(), sides.dead.end(), isSwimscopeNode) &&
+               std::all_of(sides.suspect.begin(), sides.suspect.end(), isSwimscopeNode) &&
+               std::all_of(sides.left.begin(), sides.left.end(), isSwimscopeNode) &&
+               std::all_of(sides.absent.begin(), sides.absent.end(), isSwimscopeNode);
+    }
+
+    /// Its own table came after they had called it left for longer than news travels.
+    void checkLeftButResponding(const MemberStatus& status, const ObserversByState& sides) {
+        if (sides.left.empty() || !sides.dead.empty() || !m_snapshot.isResponding(m_member)) {
+            return;
+        }
+        // Whose table is from before it came back has not been asked about it.
+        const auto selfIndex = m_snapshot.findResponder(status.name());
+        base::Instant back = selfIndex ? m_snapshot.since(m_member, *selfIndex) : base::Instant{};
+        if (!status.history()->absences.empty()) {
+            back = std::max(back, status.history()->absences.back().until);
+        }
+        back += m_snapshot.gossipTime();
+        std::vector<std::size_t> polled;
+        std::copy_if(
+            sides.left.begin(), sides.left.end(), std::back_inserter(polled),
+            [&](std::size_t responder) { return m_snapshot.view(responder).requestedAt >= back; });
+        const Reachability* reach = m_snapshot.reachability().find(status.name());
+        const base::Instant first = earliest(sides.left);
+        const base::Instant due = first + m_snapshot.gossipTime();
+        if (polled.empty() || !reach || !reach->fetchedAt || *reach->fetchedAt < due) {
+            return m_snapshot.requestRecheck(std::max(due, back));
+        }
+        add(SymptomKind::ReportedDead,
+            phrase("{0} answers us, and has left for {1} of {2}", status.name(), polled.size(),
+                   formatObserverCount(sides.all())),
+            first);
+    }
+
+    void checkReaped(const MemberStatus& status) {
+        // One look cannot tell it from somebody who has just come.
+        const base::Instant due =
+            status.history()->disputedSince.value_or(m_snapshot.now()) + m_snapshot.gossipTime();
+        if (status.history()->disputedSince && m_snapshot.isOneShot() && m_snapshot.now() < due) {
+            m_snapshot.requestRecheck(due);
+        } else if (status.history()->disputedSince) {
+            add(SymptomKind::Missing,
+                phrase("{0} answers us, and nobody else lists it", status.name()),
+                *status.history()->disputedSince);
+        }
+        if (status.verdict() != Verdict::Dead) {
+            return;
+        }
+        add(SymptomKind::Reaped,
+            status.serfStatus() == "failed"
+                ? phrase("{0} failed, and the cluster's tables have forgotten it", status.name())
+                : phrase("{0} was a member, and nobody lists it any more", status.name()),
+            status.since());
+    }
+
+    /// Somebody suspects it by gossip's words, and no table shows it yet.
+    void checkGossip(const MemberStatus& status) {
+        if (!m_context.suspicions.isStillGossiped(m_snapshot, status.name())) {
+            return;
+        }
+        const std::vector<std::string> suspecters = m_context.suspicions.suspectedBy(status.name());
+        if (!suspecters.empty()) {
+            base::Instant first = m_snapshot.now();
+            for (const SuspicionRecord& entry :
+                 m_context.suspicions.openSuspicions(status.name())) {
+                first = std::min(first, entry.at);
+            }
+            add(SymptomKind::ReportedSuspect,
+                phrase("{0} is suspected by {1}, as gossip has it", status.name(),
+                       formatList(suspecters)),
+                first);
+        }
+    }
+
+    void checkMissing(const MemberStatus& status, const ObserversByState& sides) {
+        if (sides.absent.empty() || sides.alive.empty() || !sides.dead.empty() ||
+            !sides.left.empty()) {
+            return;
+        }
+        // Who looks once does not wait for table exchanges, only for gossip.
+        const base::Duration timeout =
+            m_snapshot.isOneShot() ? m_snapshot.gossipTime() : m_snapshot.repairTime();
+        std::vector<std::size_t> without;
+        for (const std::size_t responder : sides.absent) {
+            if (m_snapshot.isPersistentConflict(m_member, responder, sides.alive, timeout)) {
+                without.push_back(responder);
+            }
+        }
+        // Whom we call dead is missed, whoever has just begun to list it.
+        if (without.empty() && status.verdict() == Verdict::Dead && sides.dead.empty()) {
+            without = sides.absent;
+        }
+        if (!without.empty()) {
+            add(SymptomKind::Missing,
+                plural(without.size(), "{0} is missing at {1} of {2}: {3} does not list it",
+                       "{0} is missing at {1} of {2}: {3} do not list it", status.name(),
+                       without.size(), formatObserverCount(sides.all()),
+                       formatList(m_snapshot.responderNames(without))),
+                earliest(without),
+                without.size() == 1 ? m_snapshot.responderName(without.front()) : std::string());
+        }
+    }
+
+    void checkReachability(const MemberStatus& status) {
+        const Reachability* reach = m_snapshot.reachability().find(status.name());
+        if (!reach || status.verdict() == Verdict::Left) {
+            return;
+        }
+        // What failed before it came back says nothing of now.
+        if (reach->isFailing() &&
+            (m_snapshot.isOneShot() || reach->lastFailureAt >= status.since())) {
+            const bool isConfirmed = m_snapshot.isOneShot() ||
+                                     (reach->failures >= kMinFailures &&
+                                      m_snapshot.now() >= *reach->failedSince + kMinFailureTime) ||
+                                     reach->failureKind == poller::FetchError::Refused ||
+                                     reach->failureKind == poller::FetchError::Forbidden ||
+                                     reach->failureKind == poller::FetchError::NoNetwork;
+            if (isConfirmed) {
+                add(SymptomKind::FetchFailed,
+                    phrase("{0} at {1} could not be read: {2}", status.name(),
+                           reach->address.toString(), reach->failureReason),
+                    *reach->failedSince);
+            }
+        }
+        checkRefutations(status);
+        const bool streamsOnly = reach->isTcpOnly();
+        if (reach->isFailing() || reach->hasAmbiguousAddress() ||
+            (!streamsOnly && !reach->hasPacketLoss()) ||
+            hasSharedAddress(m_snapshot, m_context.names, m_member)) {
+            return;
+        }
+        if (streamsOnly) {
+            add(SymptomKind::NoAck,
+                phrase("{0} pings to {1} in a row were lost", reach->consecutiveLosses,
+                       status.name()),
+                reach->lostSince.value_or(*reach->tcpOnlySince));
+        } else {
+            add(SymptomKind::PingLoss, phrase("pings to {0} are lost now and then", status.name()),
+                m_snapshot.now());
+        }
+    }
+
+    void checkRefutations(const MemberStatus& status) {
+        if (m_snapshot.isFlapping(m_member) && !m_snapshot.hasAnyPacketLoss()) {
+            const auto suspecters = m_context.suspicions.refutedSuspecters(status.name());
+            add(SymptomKind::RepeatedRefutes,
+                phrase("others lost {0} and found it again, {1} times", status.name(),
+                       m_snapshot.recoveryCount(m_member)),
+                status.history()->refutations.empty() ? status.history()->disputes.front().from
+                                                      : status.history()->refutations.front(),
+                suspecters.size() == 1 ? *suspecters.begin() : std::string());
+        }
+    }
+
+    /// Since when somebody has held each member dead, or suspect.
+    struct SuspicionOnset {
+        base::Instant dead = base::Instant::max();
+        base::Instant suspect = base::Instant::max();
+    };
+    /// Read for all at once and table by table: that is how they lie in memory.
+    const std::vector<SuspicionOnset>& onsets() {
+        if (!m_onsets.empty()) {
+            return m_onsets;
+        }
+        m_onsets.resize(m_snapshot.memberCount());
+        std::vector<std::size_t> suspected;
+        for (const std::size_t member : m_snapshot.notable()) {
+            const Tally tally = m_snapshot.matrix().tally(member);
+            if (tally.dead + tally.suspect > 0) {
+                suspected.push_back(member);
+            }
+        }
+        for (std::size_t responder = 0; responder < m_snapshot.responderCount(); ++responder) {
+            const auto selfIndex =
+                m_snapshot.matrix().findMember(m_snapshot.responderName(responder));
+            const ViewMatrix::ColumnReader reader = m_snapshot.columnReader(responder);
+            for (const std::size_t member : suspected) {
+                const auto reported = reader.state(member);
+                if (member == selfIndex || (reported != poller::ReportedState::Dead &&
+                                            reported != poller::ReportedState::Suspect)) {
+                    continue;
+                }
+                base::Instant& first = reported == poller::ReportedState::Dead
+                                           ? m_onsets[member].dead
+                                           : m_onsets[member].suspect;
+                first = std::min(first, reader.since(member));
+            }
+        }
+        return m_onsets;
+    }
+
+    base::Instant earliest(const std::vector<std::size_t>& responders) const {
+        base::Instant first = m_snapshot.now();
+        for (const std::size_t responder : responders) {
+            first = std::min(first, m_snapshot.since(m_member, responder));
+        }
+        return first;
+    }
+
+    void add(SymptomKind kind, base::Phrase text, base::Instant since, std::string other = {}) {
+        m_symptoms.push_back({kind, std::string(m_snapshot.memberName(m_member)), std::move(other),
+                              std::move(text), since});
+    }
+
+    const RuleContext& m_context;
+    const ClusterSnapshot& m_snapshot;
+    std::size_t m_member = 0;
+    /// Observers that are nodes of ours.
+    std::size_t m_swimscopeObservers = 0;
+    std::vector<SuspicionOnset> m_onsets;
+    std::vector<Symptom> m_symptoms;
+};
+
+}  // namespace
+
+std::vector<Symptom> collectSymptoms(const RuleContext& context) {
+    return SymptomCollector(context).collect();
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,203 @@
+#include "engine/diagnosis/rules/solver.h"
+
+#include <algorithm>
+#include <string_view>
+#include <tuple>
+#include <unordered_map>
+#include <utility>
+
+#include "engine/diagnosis/rules/finding_tracker.h"
+#include "engine/diagnosis/rules/likelihood.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+class SetCover {
+public:
+    SetCover(const std::vector<Symptom>& symptoms, const std::vector<Hypothesis>& hypotheses)
+        : m_symptoms(symptoms), m_hypotheses(hypotheses), m_explainedBy(symptoms.size(), 0) {
+        std::unordered_map<std::string_view, std::vector<std::size_t>> bySubject;
+        // Doubts, by whom they began with: who is to blame for something doubts others too.
+        std::unordered_map<std::string_view, std::vector<std::size_t>> bySuspecter;
+        for (std::size_t i = 0; i < symptoms.size(); ++i) {
+            bySubject[symptoms[i].node].push_back(i);
+            if (symptoms[i].kind == SymptomKind::LinkDown) {
+                bySubject[symptoms[i].other].push_back(i);
+            } else if (!symptoms[i].other.empty()) {
+                bySuspecter[symptoms[i].other].push_back(i);
+            }
+        }
+        for (const Hypothesis& hypothesis : hypotheses) {
+            std::vector<std::size_t> explains;
+            const auto add = [&](const auto& index, const std::string& member) {
+                const auto known = index.find(member);
+                if (known == index.end()) {
+                    return;
+                }
+                for (const std::size_t symptom : known->second) {
+                    if (canExplain(hypothesis.finding.cause, symptoms[symptom].kind)) {
+                        explains.push_back(symptom);
+                    }
+                }
+            };
+            for (const std::string& member : hypothesis.members) {
+                add(bySubject, member);
+            }
+            const Finding& finding = hypothesis.finding;
+            const std::size_t blamed = hypothesis.members.empty() ? 0
+                                       : finding.culpritCount > 0 ? finding.culpritCount
+                                                                  : finding.nodes.size();
+            for (std::size_t i = 0; i < std::min(blamed, finding.nodes.size()); ++i) {
+                add(bySuspecter, finding.nodes[i]);
+            }
+            std::sort(explains.begin(), explains.end());
+            explains.erase(std::unique(explains.begin(), explains.end()), explains.end());
+            m_explains.push_back(std::move(explains));
+            m_costs.push_back(priorCost(hypothesis.finding.cause) + hypothesis.penalty);
+        }
+    }
+
+    std::vector<std::size_t> solve() {
+        const auto chooseProven = [this](bool explaining) {
+            for (std::size_t i = 0; i < m_hypotheses.size(); ++i) {
+                if (m_hypotheses[i].proven && m_hypotheses[i].members.empty() != explaining) {
+                    choose(i);
+                }
+            }
+        };
+        chooseProven(/*explaining=*/true);
+        while (const auto best = findCheapest()) {
+            choose(*best);
+        }
+        dropRedundant();
+        // Of two with one cause and subject the first is told.
+        chooseProven(/*explaining=*/false);
+        return m_chosen;
+    }
+
+    const std::vector<std::size_t>& explains(std::size_t hypothesis) const {
+        return m_explains[hypothesis];
+    }
+    bool explained(std::size_t symptom) const { return m_explainedBy[symptom] > 0; }
+
+private:
+    void choose(std::size_t hypothesis) {
+        m_chosen.push_back(hypothesis);
+        for (const std::size_t symptom : m_explains[hypothesis]) {
+            ++m_explainedBy[symptom];
+        }
+    }
+
+    /// For each symptom that nothing explains yet; nothing when it explains none of them.
+    std::optional<double> costPerSymptom(std::size_t hypothesis) const {
+        std::size_t newlyExplained = 0;
+        double cost = m_costs[hypothesis];
+        for (const std::size_t symptom : m_explains[hypothesis]) {
+            if (m_explainedBy[symptom] == 0) {
+                ++newlyExplained;
+                cost +=
+                    symptomCost(m_hypotheses[hypothesis].finding.cause, m_symptoms[symptom].kind);
+            }
+        }
+        return newlyExplained == 0 ? std::nullopt : std::optional(cost / double(newlyExplained));
+    }
+
+    /// What costs least for each symptom that nothing explains yet.
+    std::optional<std::size_t> findCheapest() const {
+        std::optional<std::size_t> best;
+        double least = 0;
+        for (std::size_t i = 0; i < m_hypotheses.size(); ++i) {
+            const auto cost = costPerSymptom(i);
+            if (!cost) {
+                continue;
+            }
+            const auto key = [this](std::size_t which) {
+                const Finding& finding = m_hypotheses[which].finding;
+                return std::tie(finding.cause, finding.subject);
+            };
+            if (!best || *cost < least || (*cost == least && key(i) < key(*best))) {
+                best = i;
+                least = *cost;
+            }
+        }
+        return best;
+    }
+
+    void dropRedundant() {
+        for (std::size_t i = m_chosen.size(); i-- > 0;) {
+            const std::size_t hypothesis = m_chosen[i];
+            const auto& all = m_explains[hypothesis];
+            const bool needed = m_hypotheses[hypothesis].proven ||
+                                std::any_of(all.begin(), all.end(), [this](auto symptom) {
+                                    return m_explainedBy[symptom] == 1;
+                                });
+            if (!needed) {
+                for (const std::size_t symptom : all) {
+                    --m_explainedBy[symptom];
+                }
+                m_chosen.erase(m_chosen.begin() + static_cast<std::ptrdiff_t>(i));
+            }
+        }
+    }
+
+    const std::vector<Symptom>& m_symptoms;
+    const std::vector<Hypothesis>& m_hypotheses;
+    std::vector<std::vector<std::size_t>> m_explains;
+    std::vector<double> m_costs;
+    std::vector<std::uint32_t> m_explainedBy;
+    std::vector<std::size_t> m_chosen;
+};
+
+/// Symptoms of others than the culprits show the damage; theirs are the finding's own words.
+Finding withEvidence(const Hypothesis& hypothesis, const std::vector<std::size_t>& explains,
+                     const std::vector<Symptom>& symptoms) {
+    FindingBuilder finding(hypothesis.finding);
+    for (const std::size_t symptom : explains) {
+        finding.evidence(symptoms[symptom].text);
+        finding.node(symptoms[symptom].node);
+        finding.sinceEarliest(symptoms[symptom].since);
+    }
+    return finding.build();
+}
+
+}  // namespace
+
+void Hypotheses::prove(Finding finding) {
+    std::vector<std::string> members = finding.nodes;
+    prove(std::move(finding), std::move(members));
+}
+
+void Hypotheses::prove(Finding finding, std::vector<std::string> members) {
+    m_hypotheses.push_back({std::move(finding), std::move(members), /*proven=*/true, 0});
+}
+
+void Hypotheses::note(Finding finding) {
+    m_hypotheses.push_back({std::move(finding), {}, /*proven=*/true, 0});
+}
+
+void Hypotheses::propose(Finding finding, double penalty) {
+    std::vector<std::string> members = finding.nodes;
+    propose(std::move(finding), std::move(members), penalty);
+}
+
+void Hypotheses::propose(Finding finding, std::vector<std::string> members, double penalty) {
+    m_hypotheses.push_back({std::move(finding), std::move(members), /*proven=*/false, penalty});
+}
+
+Solution explain(const std::vector<Symptom>& symptoms, std::vector<Hypothesis> hypotheses) {
+    SetCover cover(symptoms, hypotheses);
+    Solution explanation;
+    for (const std::size_t chosen : cover.solve()) {
+        explanation.findings.push_back(
+            withEvidence(hypotheses[chosen], cover.explains(chosen), symptoms));
+    }
+    for (std::size_t i = 0; i < symptoms.size(); ++i) {
+        if (!cover.explained(i)) {
+            explanation.unexplained.push_back(symptoms[i]);
+        }
+    }
+    return explanation;
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,212 @@
+#include "engine/diagnosis/state/cluster_snapshot.h"
+
+#include <algorithm>
+#include <map>
+
+#include "engine/diagnosis/state/member_tracker.h"
+#include "engine/swim/options.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Nobody who looks once waits longer for a second look.
+constexpr base::Duration kMaxRecheckDelay = 10s;
+/// The LAN profile's multiplier and push/pull interval, and the WAN profile's gossip interval.
+constexpr std::uint32_t kRetransmitMult = 4;
+constexpr base::Duration kGossipInterval = 500ms;
+constexpr base::Duration kPushPullInterval = 30s;
+/// So many returns within so long are no chance.
+constexpr std::int64_t kFlapThreshold = 3;
+constexpr base::Duration kFlapWindow = 10min;
+constexpr base::Duration kRecoveryMergeWindow = 8s;
+/// Whoever did not return for so long does not flap any more.
+constexpr base::Duration kFlapExpiry = 2min;
+
+std::vector<std::size_t>& listForState(poller::ReportedState state, ObserversByState& byState) {
+    switch (state) {
+        case poller::ReportedState::Suspect:
+            return byState.suspect;
+        case poller::ReportedState::Dead:
+            return byState.dead;
+        case poller::ReportedState::Left:
+            return byState.left;
+        case poller::ReportedState::Alive:
+        case poller::ReportedState::Unknown:
+            break;
+    }
+    return byState.alive;
+}
+
+}  // namespace
+
+base::Duration ClusterSnapshot::gossipTimeFor(std::size_t clusterSize) {
+    return swim::retransmitLimit(kRetransmitMult, clusterSize) * kGossipInterval;
+}
+
+base::Duration ClusterSnapshot::repairTimeFor(std::size_t clusterSize) {
+    return 2 * swim::pushPullScale(kPushPullInterval, clusterSize);
+}
+
+ClusterSnapshot::ClusterSnapshot(base::Instant now, const ViewMatrix& matrix,
+                                 const MemberTracker& tracker,
+                                 const ReachabilityTracker& reachability,
+                                 const PollCadence& cadence)
+    : m_now(now),
+      m_matrix(matrix),
+      m_members(tracker.members()),
+      m_notable(tracker.notable()),
+      m_traits(tracker.traits()),
+      m_memberIndex(tracker.memberIndex()),
+      m_reachability(reachability),
+      m_cadence(cadence),
+      m_gossipTime(gossipTimeFor(m_members.size())),
+      m_repairTime(repairTimeFor(m_members.size())) {
+    for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
+        if (matrix.isResponding(i)) {
+            m_responders.push_back(i);
+            m_partial.push_back(matrix.view(i)->partial ? 1 : 0);
+        }
+    }
+    m_hasAnyPacketLoss =
+        std::any_of(reachability.all().begin(), reachability.all().end(), [](const auto& entry) {
+            return entry.second.hasPacketLoss() && !entry.second.hasAmbiguousAddress();
+        });
+    std::map<std::size_t, std::size_t> keys;
+    for (const std::size_t responder : m_responders) {
+        const poller::MemberView& view = *matrix.view(responder);
+        if (view.encrypted && ++keys[view.keyIndex] > (m_majorityKey ? keys[*m_majorityKey] : 0)) {
+            m_majorityKey = view.keyIndex;
+        }
+    }
+}
+
+bool ClusterSnapshot::usesMinorityKey(std::string_view name) const {
+    const auto responder = findResponder(name);
+    return responder && view(*responder).encrypted && view(*responder).keyIndex != m_majorityKey;
+}
+
+bool ClusterSnapshot::isResponding(std::size_t member) const {
+    const MemberStatus& status = m_members[member];
+    return status.verdict() == Verdict::Alive && !status.nodeVerdict().indirect;
+}
+
+std::int64_t ClusterSnapshot::recoveryCount(std::size_t member) const {
+    const MemberStatus& status = m_members[member];
+    std::vector<base::Instant> times = status.history()->refutations;
+    for (const Absence& dispute : status.history()->disputes) {
+        times.push_back(dispute.until);
+    }
+    // What happened to an earlier process says nothing of this one.
+    const auto& absences = status.history()->absences;
+    const auto ended = std::find_if(absences.rbegin(), absences.rend(),
+                                    [](const Absence& absence) { return absence.refused; });
+    std::erase_if(times, [&](base::Instant time) {
+        return ended != absences.rend() && time <= ended->until;
+    });
+    std::sort(times.begin(), times.end());
+    // What is close together is one return, seen by one after the other.
+    std::int64_t count = 0;
+    base::Instant last{};
+    for (const base::Instant time : times) {
+        if (m_now < time + kFlapWindow && (count == 0 || time > last + kRecoveryMergeWindow)) {
+            ++count;
+            last = time;
+        }
+    }
+    return count;
+}
+
+bool ClusterSnapshot::isFlapping(std::size_t member) const {
+    const MemberStatus& status = m_members[member];
+    base::Instant last{};
+    if (!status.history()->refutations.empty()) {
+        last = status.history()->refutations.back();
+    }
+    if (!status.history()->disputes.empty()) {
+        last = std::max(last, status.history()->disputes.back().until);
+    }
+    // Who is gone flaps no more, and of whom nothing is known no more is told.
+    return !status.isSwimscope() && !status.history()->currentAbsence &&
+           status.verdict() != Verdict::Unknown && m_now < last + kFlapExpiry &&
+           recoveryCount(member) >= kFlapThreshold;
+}
+
+const std::string& ClusterSnapshot::responderName(std::size_t responder) const {
+    return m_matrix.observers()[m_responders[responder]];
+}
+
+const poller::MemberView& ClusterSnapshot::view(std::size_t responder) const {
+    return *m_matrix.view(m_responders[responder]);
+}
+
+std::optional<std::size_t> ClusterSnapshot::findResponder(std::string_view name) const {
+    const std::optional<std::size_t> column = m_matrix.findObserver(name);
+    const auto at = std::lower_bound(m_responders.begin(), m_responders.end(), column.value_or(0));
+    if (!column || at == m_responders.end() || *at != *column) {
+        return std::nullopt;
+    }
+    return static_cast<std::size_t>(at - m_responders.begin());
+}
+
+const poller::ViewRow* ClusterSnapshot::row(std::size_t member, std::size_t responder) const {
+    return m_matrix.row(member, m_responders[responder]);
+}
+
+base::Instant ClusterSnapshot::since(std::size_t member, std::size_t responder) const {
+    return m_matrix.since(member, m_responders[responder]);
+}
+
+ObserversByState ClusterSnapshot::observersByState(std::size_t member) const {
+    ObserversByState observersByState;
+    const std::size_t selfIndex =
+        findResponder(this->memberName(member)).value_or(m_responders.size());
+    for (std::size_t responder = 0; responder < m_responders.size(); ++responder) {
+        const std::optional<poller::ReportedState> reported =
+            this->reportedState(member, responder);
+        if (responder == selfIndex) {
+            observersByState.selfRow = row(member, responder);
+        } else if (reported) {
+            listForState(*reported, observersByState).push_back(responder);
+        } else if (m_partial[responder] == 0) {
+            observersByState.absent.push_back(responder);
+        }
+    }
+    return observersByState;
+}
+
+std::vector<std::string> ClusterSnapshot::responderNames(
+    const std::vector<std::size_t>& responderCount) const {
+    std::vector<std::string> names;
+    names.reserve(responderCount.size());
+    for (const std::size_t responder : responderCount) {
+        names.push_back(responderName(responder));
+    }
+    return names;
+}
+
+bool ClusterSnapshot::isPersistentConflict(std::size_t member, std::size_t responder,
+                                           const std::vector<std::size_t>& peers,
+                                           base::Duration timeout) const {
+    base::Instant reportedAt = base::Instant::max();
+    for (const std::size_t other : peers) {
+        reportedAt = std::min(reportedAt, since(member, other));
+    }
+    const base::Instant due = std::max(reportedAt, since(member, responder)) + timeout;
+    const auto wasPolledAfter = [&](std::size_t other) { return view(other).requestedAt >= due; };
+    const auto again = std::count_if(peers.begin(), peers.end(), wasPolledAfter);
+    const bool both = !peers.empty() && wasPolledAfter(responder) &&
+                      2 * static_cast<std::size_t>(again) >= peers.size();
+    if (!both && !peers.empty() && timeout <= kMaxRecheckDelay) {
+        requestRecheck(due);
+    }
+    return both;
+}
+
+void ClusterSnapshot::requestRecheck(base::Instant due) const {
+    m_recheckAt = std::max(m_recheckAt.value_or(due), due);
+}
+
+}  // namespace swimscope::diagnosis

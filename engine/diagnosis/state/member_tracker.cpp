@@ -1,0 +1,801 @@
+#include "engine/diagnosis/state/member_tracker.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "engine/apps/app_protocol.h"
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/state/cluster_snapshot.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Who left, or was dead, and is remembered by nobody is shown for so long.
+constexpr base::Duration kLeftRetention = 60s;
+/// Until it is known that a link fails.
+constexpr base::Duration kLinkFailureDelay = 3s;
+/// Where fewer than one in so many are restless, they are found one by one.
+constexpr std::size_t kIncrementalRatio = 16;
+/// So many who come at once are one change.
+constexpr std::size_t kJoinBatchSize = 16;
+
+template <typename T>
+void appendBounded(std::vector<T>& all, const T& item, std::size_t limit) {
+    if (all.size() >= limit) {
+        all.erase(all.begin());
+    }
+    all.push_back(item);
+}
+
+std::string formatTagValue(const std::string& value) {
+    return value.empty() ? "\"\"" : base::truncateText(value, 80);
+}
+
+/// "version 1.2 to 1.3, role gone": what changed, from what to what.
+Phrase formatTagChanges(base::BytesView before, base::BytesView now) {
+    const apps::Tags old = apps::readTags(before);
+    const apps::Tags added = apps::readTags(now);
+    std::vector<Phrase> parts;
+    for (const auto& [key, value] : added) {
+        const auto was = old.find(key);
+        if (was == old.end()) {
+            parts.push_back(phrase("{0} {1} is new", key, formatTagValue(value)));
+        } else if (was->second != value) {
+            parts.push_back(phrase("{0} from {1} to {2}", key, formatTagValue(was->second),
+                                   formatTagValue(value)));
+        }
+    }
+    for (const auto& [key, value] : old) {
+        if (added.count(key) == 0) {
+            parts.push_back(phrase("{0} {1} is gone", key, formatTagValue(value)));
+        }
+    }
+    if (parts.empty()) {
+        return phrase("{0} bytes of metadata became {1}", before.size(), now.size());
+    }
+    return formatList(std::move(parts));
+}
+
+/// Others may still hold a later record of an earlier node of ours.
+const poller::ViewRow* selectRecord(const MemberTracker::Inputs& inputs, std::size_t row) {
+    const std::string_view name = inputs.matrix.members()[row];
+    const bool isLocal = !name.empty() && name == inputs.self;
+    const auto column = isLocal ? inputs.matrix.findObserver(name) : std::nullopt;
+    const poller::ViewRow* selfEntry = column ? inputs.matrix.row(row, *column) : nullptr;
+    return selfEntry ? selfEntry : inputs.matrix.newest(row);
+}
+
+}  // namespace
+
+MemberTracker::MemberTracker(MemberStatuses evaluated) : m_members(std::move(evaluated)) {
+    for (std::size_t row = 0; row < m_members.size(); ++row) {
+        m_notable.push_back(row);
+        m_traits.push_back(m_reader.read(m_members[row]));
+    }
+    m_memberIndex.emplace(m_traits);
+}
+
+const MemberStatuses& MemberTracker::evaluate(const Inputs& inputs) {
+    const bool hasResponders = inputs.matrix.responderCount() > 0;
+    m_columnReaders.clear();
+    for (std::size_t i = 0; i < inputs.matrix.observers().size(); ++i) {
+        if (inputs.matrix.isResponding(i)) {
+            m_columnReaders.emplace_back(&inputs.matrix.observers()[i],
+                                         inputs.matrix.columnReader(i));
+        }
+    }
+    const Mode mode{inputs.self, inputs.isPolling, inputs.hasCompletedRound, inputs.serfKnown,
+                    m_hasBaseline};
+    const bool sameMode = std::exchange(m_mode, mode) == mode;
+    std::vector<std::size_t> rows = rowsWithExtraData(inputs);
+    m_hasExtraData.assign(inputs.matrix.members().size(), false);
+    for (const std::size_t row : rows) {
+        m_hasExtraData[row] = true;
+    }
+    rows.insert(rows.end(), m_unstableRows.begin(), m_unstableRows.end());
+    m_unstableRows.clear();
+    const bool sameViews =
+        std::exchange(m_matrixRevision, inputs.matrix.revision()) == inputs.matrix.revision();
+    if (sameMode && sameViews && inputs.rings.empty() &&
+        kIncrementalRatio * rows.size() <= m_members.size()) {
+        std::sort(rows.begin(), rows.end());
+        rows.erase(std::unique(rows.begin(), rows.end()), rows.end());
+        for (const std::size_t row : rows) {
+            evaluate(inputs, row);
+        }
+        updateNotable(rows);
+    } else {
+        evaluateAll(inputs, sameMode);
+    }
+    if (!m_memberIndex) {
+        m_memberIndex.emplace(m_traits);
+    }
+    m_hasBaseline = m_hasBaseline || (hasResponders && inputs.hasCompletedRound);
+    return m_members;
+}
+
+void MemberTracker::evaluateAll(const Inputs& inputs, bool sameMode) {
+    syncRows(inputs.matrix.members());
+    insertRestored(inputs.matrix);
+    m_notable.clear();
+    std::optional<CachedResult> cached;
+    for (std::size_t row = 0; row < m_members.size(); ++row) {
+        if (const std::size_t soon = row + wire::IdentityRef::kPrefetchDistance;
+            soon < m_members.size() && !m_tracking[soon]) {
+            inputs.matrix.members().source(soon).prefetch();
+        }
+        const bool wasStable = m_tracking[row] && m_tracking[row]->stable;
+        const bool done = (sameMode && wasStable && isStable(inputs, row, m_members[row])) ||
+                          (cached && reuseEvaluation(inputs, row, *cached));
+        if (!done) {
+            CachedResult next{row, m_tracking[row]};
+            evaluate(inputs, row);
+            if (m_tracking[row]->stable && (wasStable || !next.before)) {
+                cached = std::move(next);
+            }
+        }
+        if (isNotable(row)) {
+            m_notable.push_back(row);
+        }
+    }
+}
+
+bool MemberTracker::isNotable(std::size_t row) const {
+    return !m_tracking[row]->stable || m_members[row].history() != base::Shared<MemberHistory>();
+}
+
+void MemberTracker::updateNotable(const std::vector<std::size_t>& evaluated) {
+    std::vector<std::size_t> unchangedRows;
+    std::set_difference(m_notable.begin(), m_notable.end(), evaluated.begin(), evaluated.end(),
+                        std::back_inserter(unchangedRows));
+    std::vector<std::size_t> now;
+    std::copy_if(evaluated.begin(), evaluated.end(), std::back_inserter(now),
+                 [this](std::size_t row) { return isNotable(row); });
+    m_notable.clear();
+    std::merge(unchangedRows.begin(), unchangedRows.end(), now.begin(), now.end(),
+               std::back_inserter(m_notable));
+}
+
+std::vector<std::size_t> MemberTracker::rowsWithExtraData(const Inputs& inputs) {
+    std::vector<std::size_t> rows;
+    const auto add = [&](std::string_view name) {
+        if (const auto row = inputs.matrix.findMember(name)) {
+            rows.push_back(*row);
+        }
+    };
+    const auto addKeys = [&add](const auto& byName) {
+        for (const auto& entry : byName) {
+            add(entry.first);
+        }
+    };
+    add(inputs.self);
+    for (const std::string_view suspected : inputs.suspicions.trackedNodes()) {
+        add(suspected);
+    }
+    addKeys(inputs.reachability.all());
+    addKeys(inputs.serf);
+    addKeys(inputs.states);
+    return rows;
+}
+
+/// Makes our rows those of the table, in their order. Those that are new have no memory yet.
+void MemberTracker::syncRows(const MemberNames& names) {
+    const auto isSame = [&](std::size_t oldRow, std::size_t row) {
+        return m_members[oldRow].identity() == names.source(row) ||
+               m_members[oldRow].name() == names[row];
+    };
+    bool unchanged = m_members.size() == names.size();
+    for (std::size_t row = 0; unchanged && row < names.size(); ++row) {
+        unchanged = isSame(row, row);
+    }
+    if (unchanged) {
+        return;
+    }
+    MemberStatuses members;
+    members.grow(names.size());
+    std::vector<base::Ref<TrackingState>> trackings(names.size());
+    std::vector<MemberTraits> traits(names.size());
+    for (std::size_t oldRow = 0, row = 0; oldRow < m_members.size() && row < names.size();) {
+        if (isSame(oldRow, row)) {
+            members.edit(row) = m_members[oldRow];
+            trackings[row] = std::move(m_tracking[oldRow]);
+            traits[row++] = m_traits[oldRow++];
+        } else {
+            ++(m_members[oldRow].name() < names[row] ? oldRow : row);
+        }
+    }
+    m_members = std::move(members);
+    m_tracking = std::move(trackings);
+    m_traits = std::move(traits);
+    m_memberIndex.reset();
+}
+
+void MemberTracker::insertRestored(const ViewMatrix& matrix) {
+    for (MemberStatus& status : std::exchange(m_restored, {})) {
+        if (const auto row = matrix.findMember(status.name())) {
+            m_tracking[*row] = base::Ref<TrackingState>::make();
+            setStatus(*row, std::move(status));
+        }
+    }
+}
+
+void MemberTracker::setStatus(std::size_t row, MemberStatus status) {
+    const MemberTraits traits = m_reader.read(status);
+    if (std::exchange(m_traits[row], traits) != traits) {
+        m_memberIndex.reset();
+    }
+    m_members.edit(row) = std::move(status);
+}
+
+base::Ref<NodeEvaluation> MemberTracker::intern(NodeEvaluation evaluation) {
+    // In these the members of a quiet cluster differ.
+    const std::size_t hash =
+        evaluation.incarnation + std::hash<std::string>()(evaluation.role->role);
+    base::Ref<NodeEvaluation>& last = m_evaluationCache[hash % m_evaluationCache.size()];
+    if (!last || *last != evaluation) {
+        last = base::Ref<NodeEvaluation>::make(std::move(evaluation));
+    }
+    return last;
+}
+
+MemberTracker::RowUpdate MemberTracker::beginUpdate(const Inputs& inputs, std::size_t row) const {
+    RowUpdate update;
+    update.row = row;
+    update.name = inputs.matrix.members()[row];
+    update.reach = inputs.reachability.find(update.name);
+    if (m_tracking[row] && !m_tracking[row]->removed) {
+        update.tracking = *m_tracking[row];
+        update.before = &m_members[row];
+        update.lastKnown = update.before->verdict() == Verdict::Unknown
+                               ? update.tracking.lastKnown
+                               : update.before->evaluation();
+    }
+    return update;
+}
+
+void MemberTracker::evaluate(const Inputs& inputs, std::size_t row) {
+    RowUpdate update = beginUpdate(inputs, row);
+    computeEvaluation(inputs, update);
+    checkExpiry(inputs, update);
+    const bool isNew = update.before == nullptr;
+    const bool same = !isNew && update.before->identity() == update.identity &&
+                      *update.before->evaluation() == update.evaluation;
+    if (!same) {
+        MemberStatus now(std::move(update.identity), intern(std::move(update.evaluation)));
+        emitChanges(inputs.now, update, now);
+        setStatus(row, std::move(now));
+    }
+    TrackingState& tracking = update.tracking;
+    const bool unknown = m_members[row].verdict() == Verdict::Unknown;
+    tracking.lastKnown = unknown ? update.lastKnown : nullptr;
+    // About whom there was nothing to remember a second look finds what the first one did.
+    tracking.stable = (same || isNew) && isStable(inputs, row, m_members[row]);
+    if (!tracking.stable) {
+        m_unstableRows.push_back(row);
+    }
+    if (unknown || !(m_hasBaseline || inputs.hasCompletedRound)) {
+        tracking.observedSince.reset();
+    } else {
+        tracking.observedSince = tracking.observedSince.value_or(inputs.now);
+    }
+    if (isNew || *m_tracking[row] != tracking) {
+        if (!m_lastTracking || *m_lastTracking != tracking) {
+            m_lastTracking = base::Ref<TrackingState>::make(std::move(tracking));
+        }
+        m_tracking[row] = m_lastTracking;
+    }
+}
+
+bool MemberTracker::reuseEvaluation(const Inputs& inputs, std::size_t row,
+                                    const CachedResult& cached) {
+    const MemberStatus& other = m_members[cached.row];
+    const poller::ViewRow* newest = inputs.matrix.newest(row);
+    if (!newest || m_tracking[row] != cached.before) {
+        return false;
+    }
+    if (cached.before) {
+        if (m_members[row].evaluation() != other.evaluation() ||
+            !isStable(inputs, row, m_members[row])) {
+            return false;
+        }
+    } else {
+        MemberStatus status(newest->identity, other.evaluation());
+        if (!base::equal(newest->identity->meta(), other.identity()->meta()) ||
+            !isStable(inputs, row, status)) {
+            return false;
+        }
+        emitJoin(inputs.now, status);
+        setStatus(row, std::move(status));
+    }
+    m_tracking[row] = m_tracking[cached.row];
+    return true;
+}
+
+/// Notes whose row nobody needs any more.
+void MemberTracker::checkExpiry(const Inputs& inputs, RowUpdate& update) {
+    const NodeEvaluation& now = update.evaluation;
+    const bool unlisted = inputs.matrix.responderCount() > 0 &&
+                          inputs.matrix.tally(update.row).listed() == 0 &&
+                          !inputs.serf.contains(update.name);
+    const auto column = inputs.matrix.selfColumn(update.row);
+    const bool answers = column && inputs.matrix.isResponding(*column);
+    const bool left = now.verdict() == Verdict::Left && now.reapedSince && !answers &&
+                      inputs.now > *now.reapedSince + kLeftRetention;
+    const bool serfReaped = isReapedBySerf(inputs, unlisted, update);
+    if (serfReaped) {
+        add(Change::Kind::Left, Severity::Info, inputs.now, update.name,
+            phrase("{0} is gone: it was dead, and no agent remembers it any more", update.name));
+    }
+    if (serfReaped || (unlisted && left)) {
+        m_expired.emplace_back(update.name);
+    }
+}
+
+/// Serf keeps who failed for a day: whoever is in no agent's list before that was removed by a
+/// person, or all others have begun anew without it.
+bool MemberTracker::isReapedBySerf(const Inputs& inputs, bool unlisted, RowUpdate& update) {
+    TrackingState& tracking = update.tracking;
+    tracking.failedForSerf = tracking.failedForSerf || update.evaluation.serfStatus == "failed";
+    if (!unlisted || !tracking.failedForSerf || update.evaluation.verdict() != Verdict::Dead) {
+        tracking.serfReapedSince.reset();
+        return false;
+    }
+    tracking.serfReapedSince = tracking.serfReapedSince.value_or(inputs.now);
+    return inputs.hasCompletedRound && inputs.now > *tracking.serfReapedSince + kLeftRetention;
+}
+
+bool MemberTracker::isStable(const Inputs& inputs, std::size_t row,
+                             const MemberStatus& status) const {
+    const Tally tally = inputs.matrix.tally(row);
+    const poller::ViewRow* newest = inputs.matrix.newest(row);
+    return newest && sameIdentity(newest->identity, status.identity()) &&
+           newest->incarnation == status.incarnation() && tally.alive > 0 &&
+           tally.alive == tally.all() && tally.all() == status.voters() && !m_hasExtraData[row] &&
+           !inputs.matrix.selfColumn(row) && status.ring()->empty() &&
+           (inputs.rings.empty() || inputs.rings.tagsFor(status.name()).empty());
+}
+
+std::string MemberTracker::findSoleMemberAt(const base::Endpoint& address) const {
+    std::string found;
+    for (const MemberStatus& member : m_members) {
+        if (member.address() == address && member.verdict() != Verdict::Left) {
+            if (!found.empty()) {
+                return {};
+            }
+            found = member.name();
+        }
+    }
+    return found;
+}
+
+std::optional<std::size_t> MemberTracker::rowOf(std::string_view member) const {
+    std::size_t first = 0;
+    for (std::size_t end = m_members.size(); first < end;) {
+        const std::size_t middle = first + (end - first) / 2;
+        if (m_members[middle].name() < member) {
+            first = middle + 1;
+        } else {
+            end = middle;
+        }
+    }
+    return first < m_members.size() && m_members[first].name() == member ? std::optional(first)
+                                                                         : std::nullopt;
+}
+
+void MemberTracker::remove(const std::string& member) {
+    if (const auto row = rowOf(member)) {
+        m_tracking[*row] = base::Ref<TrackingState>::make();
+        m_tracking[*row].edit().removed = true;
+        m_matrixRevision.reset();
+    }
+}
+
+bool MemberTracker::acknowledge(std::string_view member, bool acknowledged) {
+    const auto row = rowOf(member);
+    if (!row || !(acknowledged ? m_members[*row].verdict() == Verdict::Dead
+                               : m_tracking[*row]->acknowledged)) {
+        return false;
+    }
+    m_tracking[*row].edit().acknowledged = acknowledged;
+    return true;
+}
+
+void MemberTracker::restore(MemberStatus status) {
+    m_restored.push_back(std::move(status));
+    m_matrixRevision.reset();
+}
+
+std::vector<Change> MemberTracker::takeChanges() {
+    std::vector<Change> all;
+    for (Change& change : std::exchange(m_changes, {})) {
+        if (change.kind != Change::Kind::Joined || change.newcomers.size() >= kJoinBatchSize) {
+            all.push_back(std::move(change));
+            continue;
+        }
+        for (const wire::IdentityRef& newcomer : change.newcomers) {
+            all.push_back(makeJoinChange(*newcomer, change.at));
+        }
+    }
+    return all;
+}
+
+/// It came so lately that not everybody needs to have heard of it.
+bool MemberTracker::isRecentJoin(const Inputs& inputs, const MemberStatus* before) const {
+    if (!before) {
+        return m_hasBaseline;
+    }
+    return before->joinedAt() &&
+           inputs.now <
+               *before->joinedAt() + ClusterSnapshot::repairTimeFor(inputs.matrix.members().size());
+}
+
+bool MemberTracker::isOnsetUnknown(base::Instant now, const RowUpdate& update) const {
+    const bool arrives =
+        m_hasBaseline && !update.before && update.evaluation.verdict() == Verdict::Alive;
+    return !arrives && !(update.tracking.observedSince && *update.tracking.observedSince < now);
+}
+
+StateVotes MemberTracker::collectVotes(const Inputs& inputs, RowUpdate& update) const {
+    const std::size_t row = update.row;
+    const std::string_view name = update.name;
+    const Reachability* reach = update.reach;
+    TrackingState& tracking = update.tracking;
+    StateVotes votes;
+    votes.tally = inputs.matrix.tally(row);
+    if (reach) {
+        const auto last = reach->lastResponse();
+        votes.responds = last && *last >= inputs.freshnessCutoff && !reach->isSilent();
+    }
+    votes.responds = votes.responds || (!name.empty() && name == inputs.self);
+    votes.isRecentJoin = isRecentJoin(inputs, update.before) && !(reach && reach->isFailing());
+    votes.reportsSelfAsLeft = diagnosis::reportsSelfAsLeft(inputs.matrix, row);
+    if (const auto counts = inputs.serf.find(name); counts != inputs.serf.end()) {
+        votes.serfFailed = counts->second.failed;
+        votes.serfLeft = counts->second.left;
+    }
+    if (update.lastKnown) {
+        // What the first of a round said is no verdict before.
+        if (inputs.isPolling && inputs.hasCompletedRound) {
+            votes.previous = update.lastKnown->verdict();
+        }
+        const poller::ViewRow* newest = inputs.matrix.newest(row);
+        votes.hasLeft = update.lastKnown->verdict() == Verdict::Left &&
+                        (!newest || newest->incarnation <= update.lastKnown->incarnation);
+    }
+    if (!name.empty() && name == inputs.self) {
+        // An earlier node of ours may have said goodbye under this name, and this one runs.
+        votes.hasLeft = false;
+        votes.reportsSelfAsLeft = false;
+    }
+    if (!hasConflict(votes.tally, votes.responds)) {
+        tracking.contradictedSince.reset();
+        tracking.reportedGone = false;
+        return votes;
+    }
+    tracking.contradictedSince = tracking.contradictedSince.value_or(inputs.now);
+    const std::size_t members = inputs.matrix.members().size();
+    tracking.reportedGone = tracking.reportedGone || votes.tally.dead + votes.tally.left > 0;
+    const base::Duration timeout = tracking.reportedGone ? ClusterSnapshot::gossipTimeFor(members)
+                                                         : ClusterSnapshot::repairTimeFor(members);
+    votes.contradicted = inputs.topology != Topology::SeparateClusters &&
+                         (inputs.topology == Topology::Partitioned ||
+                          inputs.now >= *tracking.contradictedSince + timeout);
+    return votes;
+}
+
+void MemberTracker::computeEvaluation(const Inputs& inputs, RowUpdate& update) {
+    const NodeEvaluation* before = update.before ? &*update.before->evaluation() : nullptr;
+    const StateVotes votes = collectVotes(inputs, update);
+    NodeEvaluation& now = update.evaluation;
+    TrackingState& tracking = update.tracking;
+    updateIdentity(selectRecord(inputs, update.row), update);
+    if (const apps::Tags& ring = inputs.rings.tagsFor(update.name); !ring.empty()) {
+        now.ring = ring;
+        now.role.modify([&ring](apps::MemberRole& role) { applyRingTags(ring, role); });
+    }
+    if (const auto state = inputs.states.find(update.name); state != inputs.states.end()) {
+        now.undecodedParts = state->second.undecoded;
+        if (const std::string& product = state->second.product; !product.empty()) {
+            now.role.modify([&product](apps::MemberRole& role) { role.product = product; });
+        }
+    }
+    // In the first round the others are heard before it was asked itself.
+    const bool early =
+        inputs.isPolling && !inputs.hasCompletedRound && !votes.responds && !update.reach;
+    now.nodeVerdict = early ? NodeVerdict() : diagnosis::computeVerdict(votes);
+    // An acknowledgment covers one outage. It survives a lost connection, which hides the verdict.
+    tracking.acknowledged = tracking.acknowledged &&
+                            (now.verdict() == Verdict::Dead || now.verdict() == Verdict::Unknown);
+    now.acknowledged = tracking.acknowledged;
+    const NodeEvaluation* known = update.lastKnown ? &*update.lastKnown : nullptr;
+    const NodeEvaluation* last = now.verdict() == Verdict::Unknown ? before : known;
+    const bool same = last && last->verdict() == now.verdict() &&
+                      last->nodeVerdict.disputed == now.nodeVerdict.disputed;
+    now.since = same ? last->since : inputs.now;
+    now.sinceIsUpperBound = same ? last->sinceIsUpperBound : isOnsetUnknown(inputs.now, update);
+    now.flaps = before ? before->flaps : 0;
+    now.joinedAt = before          ? before->joinedAt
+                   : m_hasBaseline ? std::optional(inputs.now)
+                                   : std::nullopt;
+    const bool back = known && now.verdict() == Verdict::Alive &&
+                      (known->verdict() == Verdict::Dead || known->verdict() == Verdict::Suspect);
+    now.flaps += back ? 1 : 0;
+    countAgreement(inputs, votes, update);
+    if (inputs.serfKnown) {
+        now.serfStatus = votes.serfLeft > votes.serfFailed ? "left"
+                         : votes.serfFailed > 0            ? "failed"
+                         : votes.tally.liveCount() > 0     ? "alive"
+                                                           : "";
+    }
+    const bool isReaped =
+        inputs.matrix.responderCount() > 0 && votes.tally.listed() == 0 && !votes.responds;
+    if (isReaped) {
+        const bool longer = before && before->reapedSince;
+        now.reapedSince = longer ? before->reapedSince : inputs.now;
+        now.reapedSinceIsUpperBound =
+            longer ? before->reapedSinceIsUpperBound : isOnsetUnknown(inputs.now, update);
+    }
+    if (update.reach) {
+        now.lastResponse = update.reach->lastResponse();
+        now.loss = update.reach->loss();
+    }
+    now.isSwimscope = now.isSwimscope || (!update.name.empty() && update.name == inputs.self) ||
+                      (now.verdict() == Verdict::Dead && inputs.staleSelfEntries.find(update.name));
+    MemberHistory history = before ? *before->history : MemberHistory();
+    history.firstSuspicion = inputs.suspicions.firstSuspicion(update.name);
+    updateAbsence(inputs, update, history);
+    updateDispute(inputs, votes.tally, update, history);
+    now.history = before && *before->history == history
+                      ? before->history
+                      : base::Shared<MemberHistory>(std::move(history));
+    updateLinkValidity(update);
+}
+
+void MemberTracker::updateAbsence(const Inputs& inputs, const RowUpdate& update,
+                                  MemberHistory& history) {
+    const Reachability* reach = update.reach;
+    const MemberStatus* before = update.before;
+    const NodeEvaluation& now = update.evaluation;
+    if (now.verdict() == Verdict::Left) {
+        history.currentAbsence.reset();
+        return;
+    }
+    // It said goodbye and is there anew: it outlives its own goodbye by a higher incarnation only.
+    if (before && before->verdict() == Verdict::Left && now.verdict() == Verdict::Alive &&
+        now.incarnation > before->incarnation()) {
+        appendBounded(history.absences,
+                      Absence{before->since(), inputs.now, /*refused=*/true, /*graceful=*/true},
+                      kMaxAbsences);
+        return;
+    }
+    // Who says that it is somewhere else is asked in vain there, and has not gone.
+    const bool silent =
+        reach && reach->lastResponse() && reach->isSilent() && !reach->unadvertisedAddress;
+    const bool isUnknown = now.verdict() == Verdict::Unknown;
+    if (now.verdict() == Verdict::Dead || (silent && !isUnknown)) {
+        history.currentAbsence = history.currentAbsence.value_or(
+            Absence{silent ? reach->silentSince() : now.since, base::Instant{}, false});
+        history.currentAbsence->refused =
+            history.currentAbsence->refused ||
+            (reach && reach->isFailing() && reach->failureKind == poller::FetchError::Refused);
+        return;
+    }
+    if (history.currentAbsence && now.verdict() == Verdict::Alive && !now.nodeVerdict.indirect) {
+        history.currentAbsence->until = inputs.now;
+        if (!inputs.reachability.wasLocalOutage(history.currentAbsence->from, inputs.now)) {
+            appendBounded(history.absences, *history.currentAbsence, kMaxAbsences);
+        }
+        history.currentAbsence.reset();
+        return;
+    }
+    const bool restarted =
+        reach && reach->restartedAt &&
+        (history.absences.empty() || *reach->restartedAt > history.absences.back().until);
+    if (restarted) {
+        appendBounded(history.absences, Absence{*reach->restartedAt, *reach->restartedAt, true},
+                      kMaxAbsences);
+        return;
+    }
+    const bool refuted = before && before->identity() == update.identity &&
+                         before->incarnation() > 0 && now.incarnation > before->incarnation() &&
+                         now.verdict() == Verdict::Alive;
+    if (refuted) {
+        appendBounded(history.refutations, inputs.now, kMaxRefutations);
+    }
+}
+
+/// A node of ours, or of a colleague, comes and goes, each time from another place.
+void MemberTracker::updateLinkValidity(RowUpdate& update) {
+    const Reachability* reach = update.reach;
+    NodeEvaluation& now = update.evaluation;
+    const base::Instant back = now.isSwimscope ? now.since
+                               : reach         ? reach->returnedAt
+                                               : base::Instant::min();
+    if (back != base::Instant::min()) {
+        now.linksValidFrom = back + kLinkFailureDelay;
+    }
+}
+
+void MemberTracker::updateDispute(const Inputs& inputs, const Tally& tally, const RowUpdate& update,
+                                  MemberHistory& history) const {
+    const NodeEvaluation& now = update.evaluation;
+    // Whoever has just come, or come back, is news that others have to hear first.
+    const base::Duration propagationTime =
+        ClusterSnapshot::repairTimeFor(inputs.matrix.members().size());
+    const bool isNew =
+        isRecentJoin(inputs, update.before) ||
+        (!history.absences.empty() && inputs.now < history.absences.back().until + propagationTime);
+    const std::uint32_t against = tally.dead + tally.suspect + (isNew ? 0 : tally.absent);
+    const bool answers = now.verdict() == Verdict::Alive && !now.nodeVerdict.indirect;
+    if (answers && against > 0 && 2 * against >= tally.all()) {
+        history.disputedSince = history.disputedSince.value_or(inputs.now);
+    } else if (history.disputedSince) {
+        appendBounded(history.disputes, Absence{*history.disputedSince, inputs.now, false},
+                      kMaxAbsences);
+        history.disputedSince.reset();
+    }
+}
+
+void MemberTracker::updateIdentity(const poller::ViewRow* newest, RowUpdate& update) {
+    const MemberStatus* before = update.before;
+    NodeEvaluation& now = update.evaluation;
+    if (newest) {
+        const bool same =
+            before && before->hasRecord() && sameIdentity(before->identity(), newest->identity);
+        update.identity = same ? before->identity() : newest->identity;
+        now.incarnation = newest->incarnation;
+    } else if (before) {
+        update.identity = before->identity();
+        now.incarnation = before->incarnation();
+    }
+    now.hasRecord = newest || (before && before->hasRecord());
+    if (!now.hasRecord) {
+        const base::Endpoint polledAddress =
+            update.reach ? update.reach->address : base::Endpoint{};
+        if (!before || (update.reach && before->address() != polledAddress)) {
+            update.identity = wire::Identity::create(update.name, polledAddress, {}, {});
+        }
+        return;
+    }
+    // What a ring said of it is told anew each time, and a name that was ours may be another's.
+    if (before && before->identity() == update.identity && before->ring()->empty() &&
+        !before->isSwimscope()) {
+        now.role = before->role();
+        return;
+    }
+    if (!m_roleIdentity || !base::equal(m_roleIdentity->meta(), update.identity->meta())) {
+        m_roleIdentity = update.identity;
+        m_role = apps::describeMember(update.identity->meta());
+    }
+    now.role = m_role;
+    now.isSwimscope = apps::isSwimscope(update.identity->meta());
+}
+
+void MemberTracker::countAgreement(const Inputs& inputs, const StateVotes& votes,
+                                   RowUpdate& update) const {
+    const std::size_t row = update.row;
+    NodeEvaluation& now = update.evaluation;
+    const Tally& tally = votes.tally;
+    const auto column = inputs.matrix.selfColumn(row);
+    const std::uint32_t selfVote = column && inputs.matrix.isResponding(*column) ? 1 : 0;
+    now.voters = tally.all() + selfVote;
+    switch (now.verdict()) {
+        case Verdict::Alive:
+            now.agreeing = tally.alive + selfVote;
+            break;
+        case Verdict::Suspect:
+            now.agreeing = tally.suspect;
+            break;
+        case Verdict::Dead:
+            now.agreeing = tally.dead + tally.absent;
+            break;
+        case Verdict::Left:
+            now.agreeing = tally.left + tally.absent;
+            break;
+        case Verdict::Unknown:
+            break;
+    }
+    now.suspectedBy = inputs.suspicions.suspectedBy(update.name);
+    if (tally.suspect + tally.dead == 0) {
+        return;
+    }
+    const std::size_t gossipedCount = now.suspectedBy.size();
+    now.suspectedBy.reserve(
+        std::min<std::size_t>(kMaxNamedSuspecters, gossipedCount + tally.suspect + tally.dead));
+    for (const auto& [name, reader] : m_columnReaders) {
+        if (now.suspectedBy.size() >= kMaxNamedSuspecters) {
+            break;
+        }
+        const auto reported = reader.state(row);
+        const auto known = now.suspectedBy.begin() + static_cast<std::ptrdiff_t>(gossipedCount);
+        if ((reported == poller::ReportedState::Suspect ||
+             reported == poller::ReportedState::Dead) &&
+            std::find(now.suspectedBy.begin(), known, *name) == known) {
+            now.suspectedBy.push_back(*name);
+        }
+    }
+}
+
+void MemberTracker::emitJoin(base::Instant at, const MemberStatus& now) {
+    if (!m_hasBaseline || now.verdict() == Verdict::Left || now.verdict() == Verdict::Unknown) {
+        return;
+    }
+    if (m_changes.empty() || m_changes.back().kind != Change::Kind::Joined) {
+        add(Change::Kind::Joined, Severity::Info, at, {}, {});
+    }
+    m_changes.back().newcomers.push_back(now.identity());
+}
+
+void MemberTracker::emitChanges(base::Instant at, const RowUpdate& update,
+                                const MemberStatus& now) {
+    const MemberStatus* before = update.before;
+    if (!before) {
+        return emitJoin(at, now);
+    }
+    if (update.lastKnown && update.lastKnown->verdict() != now.verdict()) {
+        emitVerdictChange(update.lastKnown->verdict(), now);
+    }
+    if (now.nodeVerdict().disputed && !before->nodeVerdict().disputed) {
+        add(Change::Kind::Disputed, Severity::Warning, at, now.name(),
+            phrase("{0} is {1} for {2} of {3}, and others go on denying it", now.name(),
+                   formatVerdict(now.verdict()), now.agreeing(), now.voters()));
+    } else if (before->nodeVerdict().disputed && !now.nodeVerdict().disputed &&
+               before->verdict() == now.verdict()) {
+        add(Change::Kind::Returned, Severity::Info, at, now.name(),
+            phrase("{0} is {1} for all again", now.name(), formatVerdict(now.verdict())));
+    }
+    if (before->hasRecord() && before->identity() != now.identity()) {
+        emitIdentityChange(at, *before->identity(), *now.identity());
+    }
+}
+
+void MemberTracker::emitVerdictChange(Verdict before, const MemberStatus& now) {
+    switch (now.verdict()) {
+        case Verdict::Unknown:
+            break;
+        case Verdict::Alive:
+            add(Change::Kind::Returned, Severity::Info, now.since(), now.name(),
+                phrase("{0} is alive again; it was {1}", now.name(), formatVerdict(before)));
+            break;
+        case Verdict::Suspect:
+            add(Change::Kind::Suspected, Severity::Warning, now.since(), now.name(),
+                now.suspectedBy().empty()
+                    ? phrase("{0} is suspected", now.name())
+                    : phrase("{0} is suspected by {1}", now.name(), formatList(now.suspectedBy())));
+            break;
+        case Verdict::Dead:
+            add(Change::Kind::Died, Severity::Critical, now.since(), now.name(),
+                phrase("{0} is dead for {1} of {2}", now.name(), now.agreeing(), now.voters()));
+            break;
+        case Verdict::Left:
+            add(Change::Kind::Left, Severity::Info, now.since(), now.name(),
+                phrase("{0} left", now.name()));
+            break;
+    }
+}
+
+void MemberTracker::emitIdentityChange(base::Instant at, const wire::Identity& before,
+                                       const wire::Identity& now) {
+    if (!sameMetadata(before.meta(), now.meta())) {
+        add(Change::Kind::TagsChanged, Severity::Info, at, now.name(),
+            phrase("{0} changed its tags: {1}", now.name(),
+                   formatTagChanges(before.meta(), now.meta())));
+    }
+    if (!before.address().isSameAddress(now.address())) {
+        add(Change::Kind::Moved, Severity::Info, at, now.name(),
+            phrase("{0} moved from {1} to {2}", now.name(), before.address().toString(),
+                   now.address().toString()));
+    }
+}
+
+void MemberTracker::add(Change::Kind kind, Severity severity, base::Instant at,
+                        std::string_view node, base::Phrase text) {
+    m_changes.push_back({kind, at, std::string(node), severity, std::move(text)});
+}
+
+}  // namespace swimscope::diagnosis

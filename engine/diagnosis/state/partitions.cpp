@@ -1,0 +1,205 @@
+#include "engine/diagnosis/state/partitions.h"
+
+#include <algorithm>
+#include <numeric>
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// Of the beliefs across the water, this part may still say alive while a split becomes known.
+constexpr std::size_t kStillAliveOneIn = 10;
+
+bool isAlive(std::optional<poller::ReportedState> reported) {
+    return reported == poller::ReportedState::Alive;
+}
+
+}  // namespace
+
+Partitions::Partitions(const ClusterSnapshot& snapshot)
+    : m_snapshot(snapshot), m_parents(snapshot.responderCount()) {
+    std::iota(m_parents.begin(), m_parents.end(), std::size_t{0});
+    for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
+        m_rows.push_back(snapshot.matrix().findMember(snapshot.responderName(responder)));
+    }
+    if (isFullyConnected()) {
+        std::fill(m_parents.begin(), m_parents.end(), std::size_t{0});
+    } else {
+        mergeConnected();
+        mergeUnidentified();
+    }
+    rebuildGroups();
+    mergeUnseparated();
+}
+
+/// Every observer holds every witness alive: by far the most usual case, and known already.
+bool Partitions::isFullyConnected() const {
+    return std::all_of(m_rows.begin(), m_rows.end(), [this](const auto& row) {
+        if (!row) {
+            return false;
+        }
+        const Tally tally = m_snapshot.matrix().tally(*row);
+        return tally.alive == tally.all();
+    });
+}
+
+/// An answer that nobody could name is no member that others could hold alive: it goes with the
+/// first whom it holds alive.
+void Partitions::mergeUnidentified() {
+    for (std::size_t a = 0; a < m_parents.size(); ++a) {
+        for (std::size_t b = 0; b < m_parents.size() && !m_rows[a]; ++b) {
+            const bool reportsAlive = m_rows[b] && isAlive(m_snapshot.reportedState(*m_rows[b], a));
+            if (a != b && (reportsAlive || !m_rows[b])) {
+                unite(b, a);
+                break;
+            }
+        }
+    }
+}
+
+bool Partitions::areMutuallyAlive(std::size_t a, std::size_t b) const {
+    return m_rows[a] && m_rows[b] && isAlive(m_snapshot.reportedState(*m_rows[b], a)) &&
+           isAlive(m_snapshot.reportedState(*m_rows[a], b));
+}
+
+/// Nearly everybody goes with the first of its group; what is left to compare are the groups.
+void Partitions::mergeConnected() {
+    std::vector<Group> groups;
+    for (std::size_t responder = 0; responder < m_parents.size(); ++responder) {
+        const auto known = std::find_if(groups.begin(), groups.end(), [&](const Group& group) {
+            return areMutuallyAlive(group.front(), responder);
+        });
+        if (known == groups.end()) {
+            groups.push_back({responder});
+        } else {
+            unite(known->front(), responder);
+            known->push_back(responder);
+        }
+    }
+    for (std::size_t a = 0; a < groups.size(); ++a) {
+        for (std::size_t b = a + 1; b < groups.size(); ++b) {
+            if (findRoot(groups[a].front()) != findRoot(groups[b].front()) &&
+                haveLivePair(groups[a], groups[b])) {
+                unite(groups[a].front(), groups[b].front());
+            }
+        }
+    }
+}
+
+/// Two of them hold each other alive.
+bool Partitions::haveLivePair(const Group& a, const Group& b) const {
+    return std::any_of(a.begin(), a.end(), [&](std::size_t left) {
+        const ViewMatrix::ColumnReader reader = m_snapshot.columnReader(left);
+        return std::any_of(b.begin(), b.end(), [&](std::size_t right) {
+            return m_rows[right] && isAlive(reader.state(*m_rows[right])) &&
+                   areMutuallyAlive(left, right);
+        });
+    });
+}
+
+std::size_t Partitions::findRoot(std::size_t responder) {
+    while (m_parents[responder] != responder) {
+        m_parents[responder] = m_parents[m_parents[responder]];
+        responder = m_parents[responder];
+    }
+    return responder;
+}
+
+void Partitions::unite(std::size_t a, std::size_t b) {
+    m_parents[findRoot(b)] = findRoot(a);
+}
+
+void Partitions::rebuildGroups() {
+    std::vector<std::vector<std::size_t>> byRoot(m_parents.size());
+    for (std::size_t responder = 0; responder < m_parents.size(); ++responder) {
+        byRoot[findRoot(responder)].push_back(responder);
+    }
+    m_groups.clear();
+    for (auto& group : byRoot) {
+        if (!group.empty()) {
+            m_groups.push_back(std::move(group));
+        }
+    }
+    std::stable_sort(m_groups.begin(), m_groups.end(),
+                     [](const auto& a, const auto& b) { return a.size() > b.size(); });
+    m_groupOf.assign(m_parents.size(), 0);
+    for (std::size_t group = 0; group < m_groups.size(); ++group) {
+        for (const std::size_t responder : m_groups[group]) {
+            m_groupOf[responder] = group;
+        }
+    }
+}
+
+/// Groups that are not truly apart become one: only one side lost the other, or not all of it did.
+void Partitions::mergeUnseparated() {
+    for (bool again = true; again;) {
+        again = false;
+        for (std::size_t a = 0; a < m_groups.size() && !again; ++a) {
+            for (std::size_t b = a + 1; b < m_groups.size() && !again; ++b) {
+                if (!areSeparated(m_groups[a], m_groups[b])) {
+                    unite(m_groups[a][0], m_groups[b][0]);
+                    again = true;
+                }
+            }
+        }
+        if (again) {
+            rebuildGroups();
+        }
+    }
+}
+
+bool Partitions::areSeparateClusters() const {
+    if (!isPartitioned()) {
+        return false;
+    }
+    std::vector<bool> answers(m_snapshot.memberCount(), false);
+    for (const auto& row : m_rows) {
+        if (row) {
+            answers[*row] = true;
+        }
+    }
+    // Whom one side lost and the other one is were members together; its own dead prove nothing.
+    bool hasSerfStatus = false;
+    for (const std::size_t member : m_snapshot.notable()) {
+        const std::string_view serfStatus = m_snapshot.status(member).serfStatus();
+        hasSerfStatus = hasSerfStatus || !serfStatus.empty();
+        if (serfStatus == "failed" && answers[member]) {
+            return false;
+        }
+    }
+    if (!hasSerfStatus) {
+        return false;
+    }
+    for (std::size_t a = 0; a < m_rows.size(); ++a) {
+        for (std::size_t b = 0; b < m_rows.size(); ++b) {
+            if (m_groupOf[a] != m_groupOf[b] &&
+                (!m_rows[b] || m_snapshot.reportedState(*m_rows[b], a))) {
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
+/// How often somebody of `a` holds somebody of `b` alive.
+std::size_t Partitions::countAlive(const Group& a, const Group& b) const {
+    std::size_t alive = 0;
+    for (const std::size_t left : a) {
+        const ViewMatrix::ColumnReader reader = m_snapshot.columnReader(left);
+        for (const std::size_t right : b) {
+            alive += m_rows[right] && isAlive(reader.state(*m_rows[right])) ? 1 : 0;
+        }
+    }
+    return alive;
+}
+
+/// While a split becomes known, the one side may have given up the other before the other one has;
+/// a single member that gives up many may as well be the one that is wrong.
+bool Partitions::areSeparated(const Group& a, const Group& b) const {
+    const std::size_t pairs = a.size() * b.size();
+    const auto [fewer, more] = std::minmax({countAlive(a, b), countAlive(b, a)});
+    const bool forming = std::min(a.size(), b.size()) > 1 && fewer == 0 && 2 * more <= pairs;
+    return forming || (fewer + more) * kStillAliveOneIn <= 2 * pairs;
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,425 @@
+#include "engine/diagnosis/state/reachability.h"
+
+#include <algorithm>
+#include <bit>
+#include <cmath>
+#include <utility>
+
+#include "engine/base/allow_list.h"
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/state/view_matrix.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+constexpr std::uint32_t kPingWindow = 64;
+/// A member whose table is read seldom is silent after so many lost pings.
+constexpr std::uint32_t kSilentPings = 3;
+/// Until a ping is given up, its repetition included.
+constexpr base::Duration kPingTimeout = std::chrono::seconds(2);
+/// Who answers elsewhere for so long, and not where it did before, has moved.
+constexpr base::Duration kMoveTimeout = std::chrono::seconds(60);
+/// So many diallings in a row are not lost by chance.
+constexpr std::uint32_t kMaxDialTimeouts = 3;
+/// Whose table was read within this answers, whatever its pings do.
+constexpr base::Duration kFetchValidity = std::chrono::seconds(30);
+/// Who answered somewhere within this is there, though nobody answers at its own address.
+constexpr base::Duration kOneRound = std::chrono::seconds(10);
+/// Fewer pings than this say nothing of a share.
+constexpr std::uint32_t kMinPingsForLoss = 32;
+/// So many lost in a row are an absence.
+constexpr std::uint32_t kAbsenceRunLength = 8;
+/// What pings showed holds for so long after the last one. Our own node pings everybody in turn, so
+/// in a large cluster it takes its time.
+constexpr base::Duration kPingStatsTtl = std::chrono::minutes(10);
+
+/// Nobody heard for longer than this is an outage, if several were asked.
+constexpr base::Duration kMinOutage = std::chrono::seconds(2);
+constexpr std::size_t kMaxMissed = 64;
+constexpr std::size_t kMaxOutages = 32;
+
+/// However long a member was away: that is an absence, and no habit of losing pings.
+std::uint64_t withoutLongestRun(std::uint64_t lost) {
+    // Each step takes one from the end of every run, until the longest alone is left.
+    std::uint64_t last = lost;
+    int length = 0;
+    for (std::uint64_t left = lost; left != 0; left &= left >> 1) {
+        last = left;
+        ++length;
+    }
+    const int from = std::countr_zero(last);
+    for (int bit = from; bit < from + length; ++bit) {
+        lost &= ~(std::uint64_t{1} << bit);
+    }
+    return lost;
+}
+
+/// It may have been away more than once.
+std::uint64_t withoutAbsences(std::uint64_t lost) {
+    std::uint64_t rest = withoutLongestRun(lost);
+    while (std::popcount(lost) - std::popcount(rest) >= static_cast<int>(kAbsenceRunLength)) {
+        lost = rest;
+        rest = withoutLongestRun(lost);
+    }
+    return lost;
+}
+
+}  // namespace
+
+std::optional<base::Instant> Reachability::lastResponse() const {
+    // Nothing is less than any instant.
+    const auto last = std::max({fetchedAt, udpAckAt, tcpAckAt});
+    return replacedAt && last <= replacedAt ? std::nullopt : last;
+}
+
+bool Reachability::isHostReachable() const {
+    using poller::FetchError;
+    switch (failureKind) {
+        case FetchError::Refused:
+        case FetchError::Unresponsive:
+        case FetchError::Closed:
+        case FetchError::Truncated:
+        case FetchError::KeyMismatch:
+        case FetchError::InvalidResponse:
+            return true;
+        default:
+            return false;
+    }
+}
+
+bool Reachability::isSilent() const {
+    const bool pingsLost = consecutiveLosses >= kSilentPings &&
+                           (!fetchedAt || lastLossAt > *fetchedAt + kFetchValidity);
+    return !hasTcpAckSinceFailure() && ((isFailing() && !hasUdpAckSinceFailure()) || pingsLost);
+}
+
+std::optional<double> Reachability::loss() const {
+    if (consecutiveLosses >= kAbsenceRunLength || isTcpOnly()) {
+        return 1;
+    }
+    if (pings < kMinPingsForLoss) {
+        return std::nullopt;
+    }
+    // That it, or we, were away for a while is no loss once it answers again.
+    const std::uint64_t lost = consecutiveLosses == 0 ? withoutAbsences(lostBits) : lostBits;
+    return double(std::popcount(lost)) / double(std::min(pings, kPingWindow));
+}
+
+bool Reachability::hasPacketLoss() const {
+    const double of = std::min(pings, kPingWindow);
+    const double typical = kNormalLoss * of;
+    // One run says nothing of a habit, however short it is.
+    const std::uint64_t rest = withoutAbsences(lostBits);
+    return std::popcount(rest == lostBits ? withoutLongestRun(rest) : rest) >=
+           2 + typical + 4 * std::sqrt(typical);
+}
+
+bool Reachability::respondsToPings() const {
+    return udpAckAt && consecutiveLosses < kSilentPings &&
+           (!isFailing() || hasUdpAckSinceFailure());
+}
+
+bool Reachability::isTcpOnly() const {
+    return !isFailing() && tcpOnlySince && lossesSinceTcpOnly > 1;
+}
+
+void Reachability::resetPingStats() {
+    lostBits = 0;
+    pings = 0;
+    consecutiveLosses = 0;
+    lostSince.reset();
+    tcpOnlySince.reset();
+    lossesSinceTcpOnly = 0;
+}
+
+bool Reachability::hasRecentLoss() const {
+    constexpr std::uint64_t kRecentMask = 0xffff;
+    return std::popcount(withoutLongestRun(lostBits & kRecentMask)) > 0;
+}
+
+Reachability* ReachabilityTracker::findOrAdd(const std::string& member) {
+    if (const auto known = m_byName.find(member); known != m_byName.end()) {
+        return known->second;
+    }
+    if (m_members.size() >= kMaxTracked) {
+        return nullptr;
+    }
+    const auto added = m_members.try_emplace(member).first;
+    m_byName.emplace(added->first, &added->second);
+    return &added->second;
+}
+
+void ReachabilityTracker::addLocalAddresses(const std::vector<base::IpAddress>& addresses) {
+    for (const base::IpAddress& ip : addresses) {
+        if (!ip.isLoopback()) {
+            m_localAddresses.insert(ip.unmapped());
+        }
+    }
+}
+
+bool ReachabilityTracker::isOnThisHost(const Reachability& reach) const {
+    const base::IpAddress& ip = reach.address.ip;
+    return ip.isLoopback() || m_localAddresses.contains(ip.unmapped());
+}
+
+bool ReachabilityTracker::isInClusterNetwork(const base::IpAddress& ip) const {
+    // The netmask of the cluster is unknown. A prefix that is too long only withholds a conclusion.
+    const std::uint8_t bits = !ip.isV4() ? 64 : ip.isLoopback() ? 8 : 24;
+    const base::Cidr network{ip, bits};
+    return std::any_of(m_members.begin(), m_members.end(), [&network](const Entry& entry) {
+        const Reachability& reach = entry.second;
+        return reach.respondsAsAdvertised && reach.fetchedFrom != reach.unadvertisedAddress &&
+               network.contains(reach.fetchedFrom.ip);
+    });
+}
+
+std::vector<const ReachabilityTracker::Entry*> ReachabilityTracker::referenceNodes() const {
+    std::vector<const Entry*> remote;
+    std::vector<const Entry*> all;
+    bool answered = false;
+    for (const Entry& entry : m_members) {
+        all.push_back(&entry);
+        if (!isOnThisHost(entry.second)) {
+            remote.push_back(&entry);
+            answered = answered || entry.second.lastResponse();
+        }
+    }
+    return answered ? remote : all;
+}
+
+void ReachabilityTracker::recordResponse(base::Instant now, const std::string& member,
+                                         const Reachability& reach) {
+    if (isOnThisHost(reach)) {
+        return;
+    }
+    const bool several = m_missed.size() > 1;
+    if (several && (m_missed.contains(member) || m_missed.size() >= kMaxMissed) &&
+        now > m_lastResponseAt + kMinOutage) {
+        m_outages.push_back({m_lastResponseAt, now});
+        m_outages.erase(m_outages.begin(), m_outages.end() - static_cast<std::ptrdiff_t>(std::min(
+                                                                 m_outages.size(), kMaxOutages)));
+        for (auto& [name, entry] : m_members) {
+            entry.discardOutageLosses(now);
+        }
+    }
+    m_lastResponseAt = now;
+    m_missed.clear();
+}
+
+void ReachabilityTracker::handleUdpRestored(base::Instant now) {
+    std::size_t answering = 0;
+    std::size_t tcpOnlyCount = 0;
+    for (auto entry = m_members.begin(); entry != m_members.end() && answering == 0; ++entry) {
+        answering += entry->second.respondsToPings() ? 1 : 0;
+        tcpOnlyCount += entry->second.isTcpOnly() ? 1 : 0;
+    }
+    if (!isUdpBlockedLocally(answering, tcpOnlyCount)) {
+        return;
+    }
+    for (auto& [name, entry] : m_members) {
+        if (!entry.isFailing()) {
+            entry.discardOutageLosses(now);
+            entry.tcpOnlySince.reset();
+        }
+    }
+}
+
+void Reachability::discardOutageLosses(base::Instant now) {
+    const std::uint32_t lost = std::min(consecutiveLosses, pings);
+    lostBits = lost < kPingWindow ? lostBits >> lost : 0;
+    pings -= lost;
+    returnedAt = consecutiveLosses >= kSilentPings ? now : returnedAt;
+    consecutiveLosses = 0;
+    lostSince.reset();
+}
+
+bool ReachabilityTracker::wasLocalOutage(base::Instant from, base::Instant until) const {
+    return std::any_of(m_outages.begin(), m_outages.end(), [&](const Outage& outage) {
+        return from + kPingTimeout >= outage.from && from <= outage.until + kPingTimeout &&
+               until <= outage.until + kOneRound;
+    });
+}
+
+void ReachabilityTracker::handleView(const poller::MemberView& view) {
+    if (!view.observer.empty()) {
+        // Before it had a name it stood under its address.
+        remove(view.address.toString());
+        std::string& resident = m_lastNameByAddress[view.address];
+        const auto before = m_members.find(resident);
+        if (resident != view.observer && before != m_members.end() &&
+            before->second.stableAddress == view.address && !before->second.sharesAddress) {
+            before->second.replacedAt = view.receivedAt;
+        }
+        resident = view.observer;
+    }
+    if (Reachability* reach = findOrAdd(observerKey(view))) {
+        reach->address = view.address;
+        recordResponse(view.receivedAt, observerKey(view), *reach);
+        reach->sharesAddress = reach->sharesAddress || reach->replacedAt;
+        reach->replacedAt.reset();
+        if (!reach->stableAddress || view.address == *reach->stableAddress ||
+            view.receivedAt > reach->stableAddressSeenAt + kMoveTimeout) {
+            reach->stableAddress = view.address;
+            reach->stableAddressSeenAt = view.receivedAt;
+        }
+        const poller::ViewRow* selfRow = view.find(view.observer);
+        if (selfRow && selfRow->identity->address().isSameAddress(view.address)) {
+            reach->respondsAsAdvertised = true;
+        } else if (selfRow) {
+            reach->unadvertisedAddress = view.address;
+        }
+        reach->fetchedAt = view.receivedAt;
+        reach->fetchedFrom = view.address;
+        reach->failedSince.reset();
+        if (view.receivedAt >
+            std::max(reach->udpAckAt.value_or(base::Instant{}), reach->lastLossAt) +
+                kPingStatsTtl) {
+            reach->resetPingStats();
+        }
+        // Whose pings alone are lost is back when one is answered.
+        if (std::exchange(reach->failures, 0) > 0) {
+            reach->returnedAt = view.receivedAt;
+            // Pings that were lost while it was away say nothing of now.
+            reach->consecutiveLosses = 0;
+            reach->lostSince.reset();
+        } else if (reach->consecutiveLosses >= kSilentPings && !reach->tcpOnlySince) {
+            reach->tcpOnlySince = view.receivedAt;
+            reach->lossesSinceTcpOnly = 0;
+        }
+        reach->failuresAfterUdpAck = 0;
+        reach->failuresAfterTcpAck = 0;
+    }
+}
+
+void ReachabilityTracker::handleFetchFailure(base::Instant now,
+                                             const poller::FetchFailed& failure) {
+    if (failure.error == poller::FetchError::Skipped && !failure.name.empty()) {
+        return;
+    }
+    Reachability* reach =
+        findOrAdd(failure.name.empty() ? failure.address.toString() : failure.name);
+    if (!reach) {
+        return;
+    }
+    if (!failure.name.empty()) {
+        remove(failure.address.toString());
+    }
+    // A seed where it was before, or its own address behind a door.
+    if (reach->fetchedAt && failure.address != reach->fetchedFrom &&
+        now < *reach->fetchedAt + kMoveTimeout) {
+        return;
+    }
+    reach->address = failure.address;
+    reach->failuresAfterUdpAck += reach->hasUdpAckSinceFailure() ? 1 : 0;
+    reach->failuresAfterTcpAck += reach->hasTcpAckSinceFailure() ? 1 : 0;
+    reach->failedSince = reach->failedSince.value_or(now);
+    reach->lastFailureAt = now;
+    ++reach->failures;
+    // A firewall of this computer drops a stream without a word, so what it said of a ping stands;
+    // and who took streams a moment ago is not gone because one dialling was lost.
+    const bool timedOut = failure.error == poller::FetchError::TimedOut;
+    reach->timeouts = timedOut ? reach->timeouts + 1 : 0;
+    const bool keepReason = reach->failures > 1 && timedOut &&
+                            (reach->failureKind == poller::FetchError::Forbidden ||
+                             (reach->failureKind == poller::FetchError::Unresponsive &&
+                              reach->timeouts < kMaxDialTimeouts));
+    if (!keepReason) {
+        reach->failureKind = failure.error;
+        reach->failureReason = failure.reason;
+    }
+    // Many hosts share addresses such as 172.17.0.1 (Docker's bridge). The connection then never
+    // left this host, and the refusal is no evidence about the node.
+    reach->refusedByThisHost = failure.error == poller::FetchError::Refused &&
+                               !failure.name.empty() && isOnThisHost(*reach) &&
+                               !isInClusterNetwork(failure.address.ip);
+    if (reach->refusedByThisHost) {
+        reach->failureKind = poller::FetchError::Other;
+        reach->failureReason =
+            phrase("this host has the same IP address and refused the connection");
+    }
+}
+
+void ReachabilityTracker::handlePing(base::Instant now, const poller::PingCompleted& ping) {
+    Reachability* reach = findOrAdd(ping.node);
+    if (!reach) {
+        return;
+    }
+    // The address that it had before says nothing of it.
+    if (!ping.rtt && reach->respondsAsAdvertised && ping.address != reach->fetchedFrom &&
+        now < *reach->fetchedAt + kMoveTimeout) {
+        return;
+    }
+    const base::Instant sent = now - kPingTimeout;
+    if (ping.rtt) {
+        recordResponse(now, ping.node, *reach);
+    } else if (!m_outages.empty() && sent <= m_outages.back().until) {
+        return;
+    } else if (sent > m_lastResponseAt && m_missed.size() < kMaxMissed && !isOnThisHost(*reach)) {
+        m_missed.insert(ping.node);
+    }
+    if (ping.viaTcp) {
+        reach->tcpAckAt = ping.rtt ? std::optional(now) : reach->tcpAckAt;
+        return;
+    }
+    if (ping.failure == io::Failure::Forbidden && reach->isFailing()) {
+        reach->failureKind = poller::FetchError::Forbidden;
+        reach->failureReason = phrase("this computer does not let a ping out");
+    }
+    if (ping.rtt && reach->consecutiveLosses >= kSilentPings) {
+        handleUdpRestored(now);
+    }
+    ++reach->pings;
+    reach->lostBits = reach->lostBits << 1 | (ping.rtt ? 0 : 1);
+    if (ping.rtt) {
+        reach->tcpOnlySince.reset();
+        if (reach->consecutiveLosses >= kSilentPings) {
+            reach->returnedAt = now;
+        }
+        reach->udpAckAt = now;
+        reach->lostSince.reset();
+        reach->consecutiveLosses = 0;
+    } else {
+        reach->lostSince = reach->lostSince.value_or(now);
+        reach->lastLossAt = now;
+        ++reach->consecutiveLosses;
+        // One that was on its way when the table came may have been lost before.
+        const bool after = reach->tcpOnlySince && now > *reach->tcpOnlySince + kPingTimeout;
+        reach->lossesSinceTcpOnly += after ? 1 : 0;
+    }
+}
+
+void ReachabilityTracker::handleIndirectAck(base::Instant now, const poller::PingCompleted& lost) {
+    Reachability* reach = findOrAdd(lost.node);
+    if (!reach) {
+        return;
+    }
+    // What comes by others comes over our network as well.
+    recordResponse(now, lost.node, *reach);
+    handlePing(now, lost);
+    reach->tcpOnlySince.reset();
+    reach->lossesSinceTcpOnly = 0;
+}
+
+void ReachabilityTracker::handleReverseProbe(base::Instant now,
+                                             const poller::ReverseProbeReceived& probe) {
+    Reachability* reach = findOrAdd(probe.node);
+    if (reach && probe.restarted) {
+        reach->restartedAt = now;
+    }
+}
+
+void ReachabilityTracker::remove(std::string_view member) {
+    if (const auto known = m_members.find(member); known != m_members.end()) {
+        m_byName.erase(known->first);
+        m_members.erase(known);
+    }
+}
+
+const Reachability* ReachabilityTracker::find(std::string_view member) const {
+    const auto known = m_byName.find(member);
+    return known == m_byName.end() ? nullptr : known->second;
+}
+
+}  // namespace swimscope::diagnosis

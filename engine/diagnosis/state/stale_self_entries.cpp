@@ -1,0 +1,47 @@
+#include "engine/diagnosis/state/stale_self_entries.h"
+
+#include <algorithm>
+
+#include "engine/apps/member_role.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// Where only an application's list names it, its address is not known.
+bool isListed(const UnconfirmedLeave& node, const ViewMatrix& matrix) {
+    const auto row = matrix.findMember(node.node.name);
+    const poller::ViewRow* reported = row ? matrix.newest(*row) : nullptr;
+    if (!reported) {
+        return row && isSameCluster(node, matrix);
+    }
+    // Another program may have its name and its place by now.
+    return reported->identity->address() == node.node.address &&
+           (reported->identity->meta().empty() || apps::isSwimscope(reported->identity->meta()));
+}
+
+}  // namespace
+
+bool isSameCluster(const UnconfirmedLeave& node, const ViewMatrix& matrix) {
+    return std::any_of(node.peers.begin(), node.peers.end(), [&](const SavedMember& other) {
+        const auto row = matrix.findMember(other.name);
+        const poller::ViewRow* reported = row ? matrix.newest(*row) : nullptr;
+        return reported && reported->identity->address() == other.address;
+    });
+}
+
+void StaleSelfEntries::update(const ViewMatrix& matrix) {
+    m_listed.clear();
+    for (const Entry& entry : m_all) {
+        if (isListed(entry.leave, matrix)) {
+            m_listed.emplace(entry.leave.node.name, &entry);
+        }
+    }
+}
+
+const StaleSelfEntries::Entry* StaleSelfEntries::find(std::string_view member) const {
+    const auto found = m_listed.find(member);
+    return found == m_listed.end() ? nullptr : found->second;
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,495 @@
+#include "engine/diagnosis/state/suspicion_tracker.h"
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+#include <utility>
+
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/rules/finding_tracker.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// A suspicion that nobody repeats any more is over after this: the longest suspicion timeout of a
+/// LAN cluster of ten thousand.
+constexpr base::Duration kMaxSuspicionAge = 96s;
+/// Of two things that are seen this close to each other, either may have been the first.
+constexpr base::Duration kOrderingTolerance = 20s;
+constexpr base::Duration kRefuteTimeout = 15s;
+constexpr base::Duration kGossipDelay = 4s;
+/// Accusations of this long ago say nothing about an accuser of today.
+constexpr base::Duration kSuspecterWindow = 10min;
+/// Doubts that were wrong, and members they were about, from which it is no chance any more. In
+/// simulations a culprit stands at an end of six doubts in ten or more, and whoever only bridges a
+/// split at fewer.
+constexpr std::size_t kMinMutualSuspicions = 8;
+constexpr std::size_t kMinMutualTargets = 3;
+constexpr base::Duration kMutualWindow = 2min;
+
+bool isSuspectOrDead(poller::ReportedState state) {
+    return state == poller::ReportedState::Suspect || state == poller::ReportedState::Dead;
+}
+
+/// Somebody doubts it for longer than a refutation takes.
+bool isSuspectedPastTimeout(const ClusterSnapshot& snapshot, std::size_t member) {
+    const ObserversByState sides = snapshot.observersByState(member);
+    const auto old = [&](std::size_t responder) {
+        return snapshot.isOneShot() ||
+               snapshot.now() > snapshot.since(member, responder) + kRefuteTimeout;
+    };
+    return std::any_of(sides.suspect.begin(), sides.suspect.end(), old) ||
+           std::any_of(sides.dead.begin(), sides.dead.end(), old);
+}
+
+/// It has answered us since it was doubted.
+bool hasRespondedSince(const ClusterSnapshot& snapshot, std::string_view member, base::Instant at) {
+    const Reachability* reach = snapshot.reachability().find(member);
+    const auto last = reach ? reach->lastResponse() : std::nullopt;
+    return last && *last > at && !reach->isFailing();
+}
+
+/// Its process was gone: who doubted it then was right.
+bool wasDown(const MemberStatus& status, base::Instant at) {
+    return std::any_of(status.history()->absences.begin(), status.history()->absences.end(),
+                       [at](const Absence& item) {
+                           return item.from <= at + kOrderingTolerance &&
+                                  at <= item.until + kOrderingTolerance;
+                       });
+}
+
+/// Most others did not hold it alive about then.
+bool wasIsolated(const ClusterSnapshot& snapshot, std::string_view name, base::Instant at) {
+    const auto member = snapshot.matrix().findMember(name);
+    if (!member) {
+        return false;
+    }
+    const MemberStatus& status = snapshot.status(*member);
+    return (status.history()->disputedSince &&
+            *status.history()->disputedSince <= at + kOrderingTolerance) ||
+           std::any_of(status.history()->disputes.begin(), status.history()->disputes.end(),
+                       [at](const Absence& item) {
+                           return item.from <= at + kOrderingTolerance &&
+                                  at <= item.until + kOrderingTolerance;
+                       });
+}
+
+}  // namespace
+
+Phrase formatEvidence(const SuspicionRecord& suspicion, const std::string& self) {
+    const Phrase summary = suspicion.dead ? phrase("{0} declared it dead at incarnation {1}",
+                                                   suspicion.suspecter, suspicion.incarnation)
+                                          : phrase("{0} suspects it at incarnation {1}",
+                                                   suspicion.suspecter, suspicion.incarnation);
+    if (!self.empty() && suspicion.suspecter == self) {
+        return phrase("{0}: that is our own node", summary);
+    }
+    switch (suspicion.source) {
+        case SuspicionSource::Direct:
+            return phrase("{0}, first hand: it told us itself", summary);
+        case SuspicionSource::Relayed:
+            return suspicion.sender == self
+                       ? phrase("{0}, as our own node has heard", summary)
+                       : phrase("{0}, heard from {1}", summary, suspicion.sender);
+        case SuspicionSource::PushPull:
+            break;
+    }
+    return phrase("{0}, passed on: it has this from another's table", summary);
+}
+
+SuspicionTracker::Case* SuspicionTracker::findOrAddCase(std::string_view target) {
+    const auto known = m_cases.find(target);
+    if (known != m_cases.end()) {
+        return &known->second;
+    }
+    if (m_cases.size() >= kMaxSuspectedNodes) {
+        const auto closed = std::find_if(m_cases.begin(), m_cases.end(),
+                                         [](const auto& entry) { return !entry.second.open; });
+        if (closed == m_cases.end()) {
+            return nullptr;
+        }
+        m_changed.erase(closed->first);
+        m_cases.erase(closed);
+    }
+    return &m_cases[std::string(target)];
+}
+
+void SuspicionTracker::reopen(std::string_view target, Case& entry, std::uint32_t incarnation) {
+    if (!entry.open || incarnation > entry.incarnation) {
+        m_changed.emplace(target);
+        entry.first.reset();
+        entry.onsetUnknown = false;
+        entry.dead = false;
+    }
+    entry.open = true;
+    entry.incarnation = std::max(entry.incarnation, incarnation);
+}
+
+bool SuspicionTracker::refute(std::string_view target, std::uint32_t incarnation) {
+    const auto known = m_cases.find(target);
+    if (known == m_cases.end() || incarnation <= known->second.incarnation) {
+        return false;
+    }
+    const bool wasOpen = known->second.open;
+    closeAsRefuted(known->first, known->second);
+    known->second.incarnation = incarnation;
+    return wasOpen;
+}
+
+void SuspicionTracker::close(const std::string& target, Case& entry) {
+    if (std::exchange(entry.open, false)) {
+        m_changed.insert(target);
+    }
+}
+
+void SuspicionTracker::closeAsRefuted(const std::string& target, Case& entry) {
+    if (entry.open && entry.first) {
+        if (entry.refuted.size() >= kMaxRefutations) {
+            entry.refuted.erase(entry.refuted.begin());
+        }
+        entry.refuted.push_back(*entry.first);
+    }
+    close(target, entry);
+}
+
+void SuspicionTracker::handleGossip(base::Instant now, const poller::GossipReceived& gossip) {
+    if (gossip.kind == poller::GossipKind::Alive) {
+        refute(gossip.node, gossip.incarnation);
+        return;
+    }
+    const bool dead = gossip.kind == poller::GossipKind::Dead;
+    if (gossip.kind == poller::GossipKind::User || (dead && gossip.from == gossip.node)) {
+        return;
+    }
+    Case* entry = findOrAddCase(gossip.node);
+    if (!entry || gossip.incarnation < entry->incarnation) {
+        return;
+    }
+    const SuspicionSource source =
+        gossip.from == gossip.node || (!dead && entry->open && entry->dead)
+            ? SuspicionSource::PushPull
+        : gossip.from == gossip.sender ? SuspicionSource::Direct
+                                       : SuspicionSource::Relayed;
+    reopen(gossip.node, *entry, gossip.incarnation);
+    entry->dead = entry->dead || dead;
+    entry->lastGossipAt = now;
+    // A table that showed it before gossip could bring it is where it began: whoever merges that
+    // table accuses in its own name.
+    const bool sooner = entry->first && now > entry->first->at + kGossipDelay;
+    if (!entry->onsetUnknown &&
+        (!entry->first ||
+         (!entry->first->fromGossip && source != SuspicionSource::PushPull && !sooner))) {
+        entry->first = FirstSuspicion{gossip.from, now, /*fromGossip=*/true};
+    }
+    for (SuspicionRecord& known : entry->suspicions) {
+        if (known.suspecter == gossip.from && known.incarnation == gossip.incarnation) {
+            if (known.dead < dead || source < known.source) {
+                m_changed.insert(gossip.node);
+            }
+            known.dead = known.dead || dead;
+            known.source = std::min(known.source, source);
+            return;
+        }
+    }
+    if (entry->suspicions.size() >= kMaxSuspicionsPerNode) {
+        entry->suspicions.erase(entry->suspicions.begin());
+    }
+    m_changed.insert(gossip.node);
+    entry->suspicions.push_back(
+        {gossip.from, gossip.incarnation, source, dead, gossip.sender, now});
+}
+
+void SuspicionTracker::handleView(const ViewMatrix& matrix, const poller::MemberView& view) {
+    const std::optional<std::size_t> column = matrix.findObserver(view.observer);
+    if (!column) {
+        return;
+    }
+    for (const poller::ViewRow& row : view.rows) {
+        if (!isSuspectOrDead(row.state)) {
+            continue;
+        }
+        Case* entry = findOrAddCase(row.name());
+        const auto member = matrix.findMember(row.name());
+        if (!entry || !member || row.incarnation < entry->incarnation) {
+            continue;
+        }
+        reopen(row.name(), *entry, row.incarnation);
+        entry->dead = entry->dead || row.state == poller::ReportedState::Dead;
+        const bool hasChanged = matrix.changed(*member, *column);
+        if (!entry->first && !entry->onsetUnknown) {
+            entry->onsetUnknown = !hasChanged;
+            if (hasChanged) {
+                entry->first = FirstSuspicion{view.observer, view.receivedAt, /*fromGossip=*/false};
+            }
+        }
+    }
+    for (auto& [target, entry] : m_cases) {
+        const auto member = matrix.findMember(target);
+        if (member) {
+            entry.listed = true;
+            // Only a word for it can make those that most have said.
+            const poller::ViewRow* reported = entry.open ? view.find(target) : nullptr;
+            if (reported && reported->state == poller::ReportedState::Alive &&
+                reported->incarnation > entry.incarnation) {
+                closeIfAlive(matrix, *member, target, entry);
+            } else if (reported && reported->state == poller::ReportedState::Alive) {
+                withdraw(matrix, target, entry, view.observer, view.requestedAt);
+            }
+        } else if (entry.listed) {
+            // Everybody forgot it; who takes the name next begins at incarnation 1 again.
+            entry.listed = false;
+            close(target, entry);
+            entry.incarnation = 0;
+        }
+    }
+}
+
+void SuspicionTracker::removeSuspecter(const ViewMatrix& matrix, std::string_view suspecter) {
+    for (auto& [target, entry] : m_cases) {
+        withdraw(matrix, target, entry, suspecter, base::Instant::max());
+    }
+}
+
+void SuspicionTracker::withdraw(const ViewMatrix& matrix, const std::string& target, Case& entry,
+                                std::string_view suspecter, base::Instant until) {
+    const auto withdrawn = std::erase_if(entry.suspicions, [&](const SuspicionRecord& item) {
+        return item.suspecter == suspecter && item.at < until;
+    });
+    if (withdrawn == 0) {
+        return;
+    }
+    m_changed.insert(target);
+    const auto member = matrix.findMember(target);
+    bool isOpen = !entry.suspicions.empty();
+    for (std::size_t column = 0; member && column < matrix.observers().size(); ++column) {
+        const poller::ViewRow* row = matrix.row(*member, column);
+        isOpen =
+            isOpen || (row && isSuspectOrDead(row->state) && row->incarnation >= entry.incarnation);
+    }
+    if (!isOpen) {
+        close(target, entry);
+    }
+}
+
+void SuspicionTracker::closeIfAlive(const ViewMatrix& matrix, std::size_t member,
+                                    const std::string& target, Case& entry) {
+    if (!entry.open) {
+        return;
+    }
+    std::size_t alive = 0;
+    std::uint32_t newest = 0;
+    for (std::size_t column = 0; column < matrix.observers().size(); ++column) {
+        const poller::ViewRow* row = matrix.row(member, column);
+        if (row && row->state == poller::ReportedState::Alive &&
+            row->incarnation > entry.incarnation) {
+            newest = std::max(newest, row->incarnation);
+            ++alive;
+        }
+    }
+    if (2 * alive >= matrix.observers().size()) {
+        closeAsRefuted(target, entry);
+        entry.incarnation = newest;
+    }
+}
+
+std::vector<std::string_view> SuspicionTracker::trackedNodes() const {
+    std::vector<std::string_view> all;
+    all.reserve(m_cases.size());
+    for (const auto& entry : m_cases) {
+        all.emplace_back(entry.first);
+    }
+    return all;
+}
+
+std::optional<FirstSuspicion> SuspicionTracker::firstSuspicion(std::string_view node) const {
+    const auto known = m_cases.find(node);
+    if (known == m_cases.end() || !known->second.open) {
+        return std::nullopt;
+    }
+    return known->second.first;
+}
+
+std::vector<std::string> SuspicionTracker::suspectedBy(std::string_view node) const {
+    std::vector<std::string> names;
+    const auto known = m_cases.find(node);
+    if (known == m_cases.end() || !known->second.open) {
+        return names;
+    }
+    for (const SuspicionRecord& suspicion : known->second.suspicions) {
+        if (suspicion.incarnation == known->second.incarnation) {
+            names.push_back(suspicion.suspecter);
+        }
+    }
+    return names;
+}
+
+std::vector<SuspicionRecord> SuspicionTracker::openSuspicions(std::string_view node) const {
+    std::vector<SuspicionRecord> result;
+    const auto known = m_cases.find(node);
+    if (known == m_cases.end() || !known->second.open) {
+        return result;
+    }
+    const auto& all = known->second.suspicions;
+    std::copy_if(
+        all.begin(), all.end(), std::back_inserter(result),
+        [&](const SuspicionRecord& item) { return item.incarnation == known->second.incarnation; });
+    std::stable_sort(
+        result.begin(), result.end(),
+        [](const SuspicionRecord& a, const SuspicionRecord& b) { return a.source < b.source; });
+    return result;
+}
+
+std::vector<std::string> SuspicionTracker::takeChanged() {
+    const auto changed = std::exchange(m_changed, {});
+    return {changed.begin(), changed.end()};
+}
+
+bool SuspicionTracker::isStillGossiped(const ClusterSnapshot& snapshot,
+                                       std::string_view target) const {
+    const auto known = m_cases.find(target);
+    if (known == m_cases.end() || !known->second.open || known->second.suspicions.empty() ||
+        snapshot.now() > known->second.lastGossipAt + kMaxSuspicionAge) {
+        return false;
+    }
+    const Case& entry = known->second;
+    if (!snapshot.matrix().findMember(target)) {
+        return true;
+    }
+    // Tables that were read after the gossip had time to arrive know better.
+    std::size_t later = 0;
+    for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
+        later += snapshot.view(responder).requestedAt > entry.lastGossipAt + snapshot.gossipTime()
+                     ? 1
+                     : 0;
+    }
+    return 2 * later <= snapshot.responderCount();
+}
+
+std::vector<std::string> SuspicionTracker::suspectedNodes() const {
+    std::vector<std::string> names;
+    for (const auto& [target, entry] : m_cases) {
+        if (entry.open) {
+            names.push_back(target);
+        }
+    }
+    return names;
+}
+
+std::string SuspicionTracker::firstSuspecter(const ClusterSnapshot& snapshot,
+                                             std::size_t member) const {
+    if (const auto first = firstSuspicion(snapshot.memberName(member))) {
+        return first->suspecter;
+    }
+    const Tally tally = snapshot.matrix().tally(member);
+    if (tally.suspect + tally.dead != 1) {
+        return {};
+    }
+    const ObserversByState sides = snapshot.observersByState(member);
+    return snapshot.responderName(sides.dead.empty() ? sides.suspect.front() : sides.dead.front());
+}
+
+std::set<std::string> SuspicionTracker::refutedSuspecters(std::string_view target) const {
+    std::set<std::string> names;
+    if (const auto known = m_cases.find(target); known != m_cases.end()) {
+        for (const FirstSuspicion& suspicion : known->second.refuted) {
+            names.insert(suspicion.suspecter);
+        }
+    }
+    return names;
+}
+
+void SuspicionTracker::updateMutualSuspicions(const ClusterSnapshot& snapshot) {
+    std::vector<std::string> targets;
+    std::map<std::string_view, std::size_t> involvement;
+    std::size_t suspicionCount = 0;
+    std::size_t maxInvolved = 0;
+    for (const std::size_t member : snapshot.notable()) {
+        const auto known = m_cases.find(snapshot.memberName(member));
+        if (known == m_cases.end() || !snapshot.isResponding(member)) {
+            continue;
+        }
+        bool isRecent = false;
+        for (const FirstSuspicion& suspicion : known->second.refuted) {
+            if (snapshot.now() < suspicion.at + kMutualWindow &&
+                !wasDown(snapshot.status(member), suspicion.at)) {
+                isRecent = true;
+                ++suspicionCount;
+                maxInvolved = std::max(
+                    {maxInvolved, ++involvement[known->first], ++involvement[suspicion.suspecter]});
+            }
+        }
+        if (isRecent) {
+            targets.push_back(known->first);
+        }
+    }
+    // What was so a moment ago is so until somebody stands out.
+    const bool mutual =
+        m_mutual.empty()
+            ? suspicionCount >= kMinMutualSuspicions && 9 * maxInvolved <= 5 * suspicionCount
+            : 2 * suspicionCount >= kMinMutualSuspicions && 3 * maxInvolved <= 2 * suspicionCount;
+    // In a rolling restart everybody is doubted once.
+    const bool isRepeated = 2 * suspicionCount >= 3 * targets.size();
+    if (!mutual || !isRepeated || targets.size() < kMinMutualTargets) {
+        targets.clear();
+    }
+    m_mutual = std::move(targets);
+}
+
+std::vector<FalseSuspecter> SuspicionTracker::findFalseSuspecters(
+    const ClusterSnapshot& snapshot) const {
+    std::map<std::string, FalseSuspecter> suspecters;
+    std::size_t all = 0;
+    const auto count = [&](const std::string& nodeName, const std::string& target, bool proven) {
+        FalseSuspecter& suspecter = suspecters[nodeName];
+        suspecter.name = nodeName;
+        suspecter.targets.insert(target);
+        if (proven) {
+            suspecter.proven.insert(target);
+        }
+        ++suspecter.suspicionCount;
+        ++all;
+    };
+    for (const std::size_t member : snapshot.notable()) {
+        const std::string_view target = snapshot.memberName(member);
+        if (!snapshot.isResponding(member) || snapshot.status(member).isSwimscope()) {
+            continue;
+        }
+        if (const auto known = m_cases.find(target); known != m_cases.end()) {
+            for (const FirstSuspicion& suspicion : known->second.refuted) {
+                if (snapshot.now() < suspicion.at + kSuspecterWindow &&
+                    !wasDown(snapshot.status(member), suspicion.at) &&
+                    !wasIsolated(snapshot, suspicion.suspecter, suspicion.at)) {
+                    count(suspicion.suspecter, std::string(target), /*proven=*/true);
+                }
+            }
+        }
+        const Tally tally = snapshot.matrix().tally(member);
+        if (tally.suspect + tally.dead == 0) {
+            continue;
+        }
+        const auto first = firstSuspicion(target);
+        // It is back, and not everybody has heard of that.
+        if (first && wasDown(snapshot.status(member), first->at)) {
+            continue;
+        }
+        if (snapshot.isOneShot() || !first || hasRespondedSince(snapshot, target, first->at)) {
+            const std::string nodeName = firstSuspecter(snapshot, member);
+            if (!nodeName.empty() && !wasIsolated(snapshot, nodeName, snapshot.now())) {
+                count(nodeName, std::string(target), isSuspectedPastTimeout(snapshot, member));
+                ++suspecters[nodeName].openCount;
+            }
+        }
+    }
+    std::vector<FalseSuspecter> found;
+    for (auto& [name, suspecter] : suspecters) {
+        suspecter.totalCount = all;
+        found.push_back(std::move(suspecter));
+    }
+    return found;
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,90 @@
+#include "engine/diagnosis/state/verdict.h"
+
+#include <algorithm>
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+constexpr std::uint32_t kMinMajority = 3;
+
+/// One voice against three or more that all say the same is no vote.
+Tally dropLoneOutlier(Tally tally) {
+    std::uint32_t* const counts[] = {&tally.alive, &tally.suspect, &tally.dead, &tally.left,
+                                     &tally.absent};
+    const auto majority = std::max_element(std::begin(counts), std::end(counts),
+                                           [](const auto* a, const auto* b) { return *a < *b; });
+    if (**majority >= kMinMajority && tally.all() - **majority == 1) {
+        for (std::uint32_t* count : counts) {
+            *count = count == *majority ? *count : 0;
+        }
+    }
+    return tally;
+}
+
+NodeVerdict verdictFromPeers(const StateVotes& votes) {
+    Tally counted = votes.tally;
+    if (votes.isRecentJoin && counted.listed() > 0) {
+        counted.absent = 0;
+    }
+    const Tally tally = dropLoneOutlier(counted);
+    const bool isDown = tally.liveCount() == 0;
+    // Whoever heard its goodbye knows more than who only misses it, or has not heard it yet.
+    const bool leftGracefully = tally.left > 0 && (isDown || 2 * tally.left > tally.all());
+    if (votes.hasLeft || leftGracefully || (isDown && votes.serfLeft > votes.serfFailed)) {
+        return {Verdict::Left, false, false};
+    }
+    if (tally.alive > 0 && tally.alive == tally.all()) {
+        return {Verdict::Alive, false, /*unread=*/true};
+    }
+    if (tally.alive == 0 && tally.suspect > 0) {
+        return {Verdict::Suspect, false, false};
+    }
+    if (isDown) {
+        return {Verdict::Dead, false, false};
+    }
+    const Verdict majority =
+        tally.alive >= tally.all() - tally.alive ? Verdict::Alive : Verdict::Dead;
+    const bool known = votes.previous && *votes.previous != Verdict::Unknown;
+    const Verdict verdict = known ? *votes.previous : majority;
+    return {verdict, votes.contradicted, /*unread=*/verdict == Verdict::Alive};
+}
+
+}  // namespace
+
+const char* verdictName(Verdict verdict) {
+    switch (verdict) {
+        case Verdict::Unknown:
+            return "unknown";
+        case Verdict::Alive:
+            return "alive";
+        case Verdict::Suspect:
+            return "suspect";
+        case Verdict::Dead:
+            return "dead";
+        case Verdict::Left:
+            break;
+    }
+    return "left";
+}
+
+bool hasConflict(const Tally& all, bool responds) {
+    const Tally tally = dropLoneOutlier(all);
+    const bool isAlive = responds || tally.alive > 0;
+    return isAlive && tally.dead + tally.left + tally.absent > 0;
+}
+
+NodeVerdict computeVerdict(const StateVotes& votes) {
+    if (votes.responds) {
+        if (votes.reportsSelfAsLeft && votes.tally.liveCount() == 0) {
+            return {Verdict::Left, false, false};
+        }
+        return {Verdict::Alive, votes.contradicted, false};
+    }
+    if (votes.tally.all() == 0 && votes.serfFailed + votes.serfLeft == 0) {
+        return {votes.hasLeft ? Verdict::Left : Verdict::Unknown, false, false};
+    }
+    return verdictFromPeers(votes);
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,1 +1,0 @@
-swimscope_add_layer(dialect LINKS swimscope_swim swimscope_proto)

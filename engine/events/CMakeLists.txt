@@ -1,0 +1,1 @@
+swimscope_add_layer(events LINKS swimscope_diagnosis)

@@ -1,0 +1,238 @@
+#include "engine/events/event_queue.h"
+
+#include <algorithm>
+
+#include "engine/base/reuse.h"
+
+namespace swimscope::events {
+
+namespace {
+
+/// The sample that a later one of the same node replaces; an asked-for ping is an answer, not one.
+const swim::ProbeAnswered* asRttSample(const EventRecord& record) {
+    const auto* event = std::get_if<swim::Event>(&record.event);
+    const auto* probe = event ? std::get_if<swim::ProbeAnswered>(event) : nullptr;
+    return probe && probe->kind != swim::ProbeKind::Application ? probe : nullptr;
+}
+
+/// Of a watcher: what comes again anyway, or was told before.
+struct IsPollerSample {
+    bool operator()(const poller::PingCompleted&) const { return true; }
+    bool operator()(const poller::InputRejected&) const { return true; }
+    bool operator()(const poller::PollProgress& progress) const { return !progress.done; }
+    bool operator()(const poller::GossipReceived& gossip) const { return !gossip.isFirst; }
+    template <typename SessionEvent>
+    bool operator()(const SessionEvent&) const {
+        return false;
+    }
+};
+
+/// What may be lost without anybody believing something wrong.
+bool isSample(const EventRecord& record) {
+    if (const auto* pollerEvent = std::get_if<poller::PollerEvent>(&record.event)) {
+        return std::visit(IsPollerSample(), *pollerEvent);
+    }
+    if (std::holds_alternative<PollerMetrics>(record.event)) {
+        return true;
+    }
+    const auto* traffic = std::get_if<NodeMetrics>(&record.event);
+    if (asRttSample(record) || (traffic && traffic->id == 0)) {
+        return true;
+    }
+    const auto* event = std::get_if<swim::Event>(&record.event);
+    return event && (std::holds_alternative<swim::PushPullDone>(*event) ||
+                     std::holds_alternative<swim::Rejected>(*event));
+}
+
+/// The payload of a report that a peer decides the size of, and where its loss is told.
+struct Payload {
+    base::Bytes* bytes = nullptr;
+    std::size_t* omitted = nullptr;
+};
+
+Payload findPayload(EventRecord& record) {
+    auto* event = std::get_if<apps::AppEvent>(&record.event);
+    if (event == nullptr) {
+        return {};
+    }
+    if (auto* message = std::get_if<apps::AppMessage>(event)) {
+        return {&message->bytes, &message->omitted};
+    }
+    auto* user = std::get_if<apps::UserEvent>(event);
+    return user == nullptr ? Payload{} : Payload{&user->payload, &user->omitted};
+}
+
+/// What a report holds beside its place in the queue, as far as it can be much: names are short.
+std::size_t estimateSize(const EventRecord& record) {
+    if (const auto* listing = std::get_if<MemberListing>(&record.event)) {
+        return listing->members.size() * sizeof(swim::Member);
+    }
+    if (const auto* arrived = asBulkJoin(record)) {
+        return arrived->members.size() * sizeof(swim::Member);
+    }
+    if (const auto* change = std::get_if<diagnosis::Change>(&record.event)) {
+        return change->newcomers.size() * sizeof(wire::IdentityRef);
+    }
+    if (const auto* notice = std::get_if<SessionNotice>(&record.event)) {
+        return notice->text.text().size();
+    }
+    if (const auto* sample = asRttSample(record)) {
+        return sample->payload.size();
+    }
+    if (const auto* pollerEvent = std::get_if<poller::PollerEvent>(&record.event)) {
+        const auto* answered = std::get_if<poller::FetchSucceeded>(pollerEvent);
+        return answered == nullptr ? 0
+                                   : answered->view->rows.size() * sizeof(poller::ViewRow) +
+                                         answered->view->userState.size();
+    }
+    const Payload payload = findPayload(const_cast<EventRecord&>(record));
+    return payload.bytes == nullptr ? 0 : payload.bytes->size();
+}
+
+}  // namespace
+
+EventQueue::EventQueue(std::size_t capacity, std::size_t maxBytes, Snapshot snapshot,
+                       std::function<void()> onWake)
+    : m_capacity(std::max<std::size_t>(capacity, 2)),
+      m_maxBytes(maxBytes),
+      m_snapshot(std::move(snapshot)),
+      m_onWake(std::move(onWake)) {}
+
+void EventQueue::put(EventRecord record) {
+    bool wake = false;
+    {
+        const std::lock_guard lock(m_mutex);
+        store(std::move(record));
+        wake = !m_wakePending;
+        m_wakePending = true;
+    }
+    if (wake && m_onWake) {
+        m_onWake();
+    }
+}
+
+bool EventQueue::take(EventBatch& batch) {
+    base::clearForReuse(batch.records);
+    batch.dropped = 0;
+    const std::lock_guard lock(m_mutex);
+    m_wakePending = false;
+    m_samples.clear();
+    m_status.reset();
+    m_bytes = 0;
+    m_droppedBefore += m_pending.dropped;
+    std::swap(batch, m_pending);
+    return !batch.records.empty();
+}
+
+std::uint64_t EventQueue::dropped() {
+    const std::lock_guard lock(m_mutex);
+    return m_droppedBefore + m_pending.dropped;
+}
+
+/// Only the last status counts: it takes the place of the one that waits.
+bool EventQueue::replaceStatus(EventRecord& record) {
+    if (!std::holds_alternative<StatusUpdated>(record.event)) {
+        return false;
+    }
+    if (m_status) {
+        m_pending.records[*m_status] = std::move(record);
+        return true;
+    }
+    m_status = m_pending.records.size();
+    m_pending.records.push_back(std::move(record));
+    return true;
+}
+
+void EventQueue::store(EventRecord record) {
+    if (replaceStatus(record)) {
+        return;
+    }
+    // While the reader keeps up every sample is worth its place in a chart.
+    const bool halfFull = m_pending.records.size() >= m_capacity / 2;
+    if (halfFull && merge(record)) {
+        return;
+    }
+    truncatePayload(record);
+    if (isFull(estimateSize(record))) {
+        dropSamples();
+        // Dropping a handful each time would make every put walk the whole queue.
+        if (isFull(estimateSize(record) + m_maxBytes / 8) ||
+            m_pending.records.size() + m_capacity / 8 > m_capacity) {
+            overflow(record);
+            return;
+        }
+    }
+    m_bytes += estimateSize(record);
+    m_pending.records.push_back(std::move(record));
+}
+
+bool EventQueue::isFull(std::size_t incomingBytes) const {
+    // One report alone may be larger than all the room there is, such as the table.
+    const bool overByteLimit = m_bytes > 0 && m_bytes + incomingBytes > m_maxBytes;
+    return overByteLimit || m_pending.records.size() >= m_capacity;
+}
+
+/// Half of the room is for whole payloads, the other for the beginnings of the rest.
+void EventQueue::truncatePayload(EventRecord& record) const {
+    const Payload payload = findPayload(record);
+    if (payload.bytes == nullptr || payload.bytes->size() <= kTruncatedPayloadSize ||
+        m_bytes == 0 || m_bytes + payload.bytes->size() <= m_maxBytes / 2) {
+        return;
+    }
+    *payload.omitted += payload.bytes->size() - kTruncatedPayloadSize;
+    *payload.bytes = base::toBytes(base::BytesView(*payload.bytes).first(kTruncatedPayloadSize));
+}
+
+bool EventQueue::merge(EventRecord& record) {
+    const auto* sample = asRttSample(record);
+    if (!sample) {
+        return false;
+    }
+    const auto [slot, fresh] =
+        m_samples.emplace(SampleKey{record.observer, sample->node}, m_pending.records.size());
+    if (fresh) {
+        return false;
+    }
+    EventRecord& older = m_pending.records[slot->second];
+    m_bytes += estimateSize(record);
+    m_bytes -= estimateSize(older);
+    older = std::move(record);
+    ++m_pending.dropped;
+    return true;
+}
+
+void EventQueue::dropSamples() {
+    m_pending.dropped += std::erase_if(m_pending.records, isSample);
+    m_bytes = 0;
+    m_status.reset();
+    for (std::size_t i = 0; i < m_pending.records.size(); ++i) {
+        const EventRecord& record = m_pending.records[i];
+        m_bytes += estimateSize(record);
+        if (std::holds_alternative<StatusUpdated>(record.event)) {
+            m_status = i;
+        }
+    }
+    m_samples.clear();
+}
+
+void EventQueue::overflow(const EventRecord& last) {
+    m_pending.dropped += m_pending.records.size() + 1;
+    std::optional<EventRecord> status;
+    if (m_status) {
+        status = std::move(m_pending.records[*m_status]);
+    }
+    m_pending.records.clear();
+    m_samples.clear();
+    MemberListing listing = m_snapshot ? m_snapshot() : MemberListing{};
+    listing.resync = true;
+    listing.lost = true;
+    m_pending.records.push_back({0, last.instant, last.wallTime, std::move(listing)});
+    m_bytes = estimateSize(m_pending.records.back());
+    m_status.reset();
+    if (status) {
+        m_status = m_pending.records.size();
+        m_pending.records.push_back(*std::move(status));
+    }
+}
+
+}  // namespace swimscope::events

@@ -1,0 +1,1 @@
+swimscope_add_layer(io LINKS swimscope_base)

@@ -1,1 +1,0 @@
-swimscope_add_layer(machine LINKS swimscope_base)

@@ -1,1 +1,0 @@
-swimscope_add_layer(observe LINKS swimscope_diagnosis)

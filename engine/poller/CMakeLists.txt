@@ -1,0 +1,1 @@
+swimscope_add_layer(poller LINKS swimscope_wire swimscope_io)

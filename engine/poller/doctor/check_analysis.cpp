@@ -1,0 +1,320 @@
+#include "engine/poller/doctor/check_analysis.h"
+
+#include <algorithm>
+#include <array>
+#include <span>
+#include <string_view>
+#include <utility>
+
+#include "engine/poller/limits.h"
+#include "engine/wire/limits.h"
+
+namespace swimscope::poller {
+
+namespace {
+
+/// 0a, four bytes of length, the version of the block (protocol.md 2.4).
+constexpr std::size_t kEncryptedHeaderSize = 6;
+
+bool startsWith(base::BytesView bytes, std::string_view text) {
+    return bytes.size() >= text.size() && base::asText(bytes.first(text.size())) == text;
+}
+
+bool isHttp(base::BytesView head) {
+    return startsWith(head, "HTTP/") || startsWith(head, "<html") || startsWith(head, "<HTML") ||
+           startsWith(head, "<!DOCTYPE") || startsWith(head, "<!doctype");
+}
+
+/// A SETTINGS frame of stream 0, with which every HTTP/2 server begins (RFC 9113 section 6.5).
+bool isHttp2(base::BytesView head) {
+    return head.size() >= 9 && head[0] == 0 && head[3] == 4 && head[4] <= 1 && head[5] == 0 &&
+           head[6] == 0 && head[7] == 0 && head[8] == 0;
+}
+
+/// A record of TLS: alert or handshake, version 3.x.
+bool isTls(base::BytesView head) {
+    return head.size() >= 2 && (head[0] == 0x15 || head[0] == 0x16) && head[1] == 0x03;
+}
+
+bool isEncrypted(base::BytesView head) {
+    if (head.size() < kEncryptedHeaderSize || head[0] != 0x0a || head[5] > 1) {
+        return false;
+    }
+    std::size_t length = 0;
+    for (std::size_t i = 1; i <= 4; ++i) {
+        length = length << 8 | head[i];
+    }
+    return length > 0 && length <= wire::kMaxEncryptedStream;
+}
+
+bool isMemberlistResponse(base::BytesView head) {
+    return !head.empty() && (head[0] == 0x06 || head[0] == 0x09 || head[0] == 0x0d ||
+                             (head[0] == 0x0a && isEncrypted(head)));
+}
+
+bool isText(base::BytesView head) {
+    const auto readable = [](std::uint8_t byte) {
+        return (byte >= 0x20 && byte < 0x7f) || byte == '\r' || byte == '\n' || byte == '\t';
+    };
+    return head.size() >= 3 && std::all_of(head.begin(), head.end(), readable);
+}
+
+/// The text of an error message that came in the clear.
+std::string parsePlaintextError(base::BytesView head) {
+    const wire::Security plain;
+    wire::StreamDecoder decoder(plain, wire::StreamDecoder::Role::Dialer);
+    if (decoder.feed(head) == wire::StreamDecoder::Progress::Done) {
+        if (const auto* err = std::get_if<wire::Err>(&decoder.message())) {
+            return std::string(err->error);
+        }
+    }
+    return {};
+}
+
+CheckReply classifyMessage(const wire::StreamMessage& message, bool encrypted,
+                           std::string& detail) {
+    if (std::holds_alternative<wire::PushPull>(message)) {
+        return CheckReply::MemberList;
+    }
+    if (std::holds_alternative<wire::Ack>(message)) {
+        return CheckReply::Ack;
+    }
+    if (const auto* err = std::get_if<wire::Err>(&message)) {
+        detail = std::string(err->error);
+        return encrypted ? CheckReply::KeyRefused : CheckReply::Err;
+    }
+    return CheckReply::Garbage;
+}
+
+CheckReply classifyPrefix(const RawCheckResponse& raw, std::string& detail) {
+    const base::BytesView head = raw.head;
+    if (isHttp(head)) {
+        return CheckReply::Http;
+    }
+    if (isHttp2(head)) {
+        return CheckReply::Http2;
+    }
+    if (isTls(head)) {
+        return CheckReply::Tls;
+    }
+    if (raw.fault == wire::StreamFault::NotEncrypted && isMemberlistResponse(head)) {
+        detail = parsePlaintextError(head);
+        return CheckReply::Plaintext;
+    }
+    if (isEncrypted(head) && !raw.hasKey) {
+        return CheckReply::Encrypted;
+    }
+    if (isEncrypted(head) && raw.fault == wire::StreamFault::Undecryptable) {
+        return CheckReply::WrongKey;
+    }
+    const bool damaged =
+        raw.fault == wire::StreamFault::BadMessage || raw.fault == wire::StreamFault::BadCompress;
+    if (isMemberlistResponse(head) && !damaged) {
+        detail = raw.reason;
+        return CheckReply::Truncated;
+    }
+    if (isText(head)) {
+        detail = std::string(base::asText(head));
+        return CheckReply::Text;
+    }
+    detail = raw.reason;
+    return CheckReply::Garbage;
+}
+
+CheckReply classifyReply(CheckKind kind, const RawCheckResponse& raw,
+                         const wire::StreamMessage* done, std::string& detail) {
+    if (raw.end == RawCheckResponse::End::NotOpened) {
+        detail = raw.reason;
+        return CheckReply::NotConnected;
+    }
+    if (raw.end == RawCheckResponse::End::Done && done != nullptr) {
+        return classifyMessage(*done, isEncrypted(raw.head), detail);
+    }
+    if (raw.received > 0) {
+        return classifyPrefix(raw, detail);
+    }
+    detail = raw.reason;
+    if (raw.end == RawCheckResponse::End::TimedOut) {
+        return CheckReply::Unresponsive;
+    }
+    return kind == CheckKind::PartialLabel && raw.followUpSent ? CheckReply::LabelRead
+                                                               : CheckReply::Closed;
+}
+
+}  // namespace
+
+CheckResponse classifyResponse(CheckRequest request, const RawCheckResponse& raw,
+                               const wire::StreamMessage* done) {
+    CheckResponse response;
+    response.reply = classifyReply(request.kind, raw, done, response.detail);
+    response.request = std::move(request);
+    response.failure = raw.failure;
+    response.detail = base::truncateText(response.detail, 160);
+    response.bytes.assign(raw.head.begin(), raw.head.begin() + static_cast<std::ptrdiff_t>(std::min(
+                                                                   raw.head.size(), kMaxEvidence)));
+    response.received = raw.received;
+    response.elapsed = raw.elapsed;
+    return response;
+}
+
+bool needsPingResults(const EndpointCheckResult& result) {
+    const CheckResponse* first = result.find(CheckKind::AsConfigured);
+    if (first == nullptr) {
+        return false;
+    }
+    switch (first->reply) {
+        case CheckReply::NotConnected:
+        case CheckReply::Closed:
+            // Whether anybody is there at all, for which one ping is enough.
+            return result.unnamedPing.sent < 2;
+        case CheckReply::Unresponsive:
+        case CheckReply::MemberList:
+            return true;
+        default:
+            return false;
+    }
+}
+
+namespace {
+
+/// The first of these that was not tried, until one of them is understood.
+std::optional<CheckRequest> firstUntried(const EndpointCheckResult& result,
+                                         std::span<const CheckKind> kinds) {
+    for (const CheckKind kind : kinds) {
+        if (kind == CheckKind::Unlabeled && result.label.empty()) {
+            continue;
+        }
+        const CheckResponse* tried = result.find(kind);
+        if (tried == nullptr) {
+            return CheckRequest{kind};
+        }
+        if (tried->reply != CheckReply::Closed && tried->reply != CheckReply::Unresponsive) {
+            return std::nullopt;
+        }
+    }
+    return std::nullopt;
+}
+
+/// Who answers datagrams has our label and speaks memberlist, so only its streams are in question.
+std::optional<CheckRequest> nextAfterClosed(const EndpointCheckResult& result) {
+    constexpr std::array kFallbacks{CheckKind::Ping, CheckKind::Unlabeled, CheckKind::PartialLabel,
+                                    CheckKind::Dskit, CheckKind::TlsHello};
+    return firstUntried(result,
+                        std::span(kFallbacks).first(result.hasUdpAck() ? 1 : kFallbacks.size()));
+}
+
+std::optional<CheckRequest> nextAfterTimeout(const EndpointCheckResult& result) {
+    constexpr std::array kFallbacks{CheckKind::Ping, CheckKind::TlsHello};
+    return firstUntried(result,
+                        std::span(kFallbacks).first(result.hasUdpAck() ? 1 : kFallbacks.size()));
+}
+
+std::optional<CheckRequest> nextKeyRequest(const EndpointCheckResult& result) {
+    const CheckResponse* last = result.find(CheckKind::OtherKey);
+    const std::size_t next = last == nullptr ? 1 : last->request.key + 1;
+    const bool opened = last != nullptr && last->reply == CheckReply::MemberList;
+    if (opened || next >= std::min(result.keys, kMaxKeysTried)) {
+        return std::nullopt;
+    }
+    return CheckRequest{CheckKind::OtherKey, {}, next};
+}
+
+CheckRequest makeNamedPing(const std::string& name) {
+    return {CheckKind::NamedPing, name};
+}
+
+/// Whatever came back: a server may answer a ping with anything.
+std::size_t namedPingCount(const EndpointCheckResult& result, const std::string& name) {
+    return static_cast<std::size_t>(std::count_if(
+        result.responses.begin(), result.responses.end(), [&name](const CheckResponse& response) {
+            return response.request.kind == CheckKind::NamedPing &&
+                   response.request.targetName == name && !response.request.otherAddress;
+        }));
+}
+
+/// Somebody answers where the table places another one: does that one live at its address?
+std::optional<CheckRequest> swappedAddressCheck(const EndpointCheckResult& result,
+                                                const std::string& name) {
+    const auto home = std::find_if(result.members.begin(), result.members.end(),
+                                   [&](const ListedMember& entry) { return entry.name == name; });
+    const bool checked = std::any_of(
+        result.responses.begin(), result.responses.end(),
+        [](const CheckResponse& response) { return response.request.otherAddress.has_value(); });
+    if (checked || home == result.members.end() || home->address.isSameAddress(result.address)) {
+        return std::nullopt;
+    }
+    CheckRequest request = makeNamedPing(result.namesAtAddress.front());
+    request.otherAddress = home->address;
+    return request;
+}
+
+/// Who lives there is asked for until somebody answers: the expected one, whom the table places
+/// there, and in a small cluster everybody.
+std::optional<CheckRequest> nextNameGuess(const EndpointCheckResult& result) {
+    if (!result.expectedName.empty() && namedPingCount(result, result.expectedName) == 0) {
+        return makeNamedPing(result.expectedName);
+    }
+    const bool tryAllNames = result.members.size() <= kMaxNamesPinged;
+    for (const ListedMember& entry : result.members) {
+        if ((tryAllNames || entry.address.isSameAddress(result.address)) &&
+            namedPingCount(result, entry.name) == 0) {
+            return makeNamedPing(entry.name);
+        }
+    }
+    // Nobody of them all: whether anybody answers at all tells why.
+    return tryAllNames && result.find(CheckKind::Ping) == nullptr
+               ? std::optional(CheckRequest{CheckKind::Ping})
+               : std::nullopt;
+}
+
+/// The table places it at the address that was dialled.
+bool isListedAtAddress(const EndpointCheckResult& result, const std::string& name) {
+    return std::find(result.namesAtAddress.begin(), result.namesAtAddress.end(), name) !=
+           result.namesAtAddress.end();
+}
+
+std::optional<CheckRequest> nextAfterMemberList(const EndpointCheckResult& result) {
+    const CheckResponse* last = &result.responses.back();
+    if (!result.pingsDone || last->reply == CheckReply::NotConnected ||
+        last->reply == CheckReply::Unresponsive) {
+        return std::nullopt;
+    }
+    const NameLookup lookup = lookUpName(result);
+    if (lookup.varies) {
+        return std::nullopt;
+    }
+    if (lookup.name.empty()) {
+        return nextNameGuess(result);
+    }
+    if (!result.namesAtAddress.empty() && !isListedAtAddress(result, lookup.name)) {
+        return swappedAddressCheck(result, lookup.name);
+    }
+    // An address that nobody advertises, or two do, may lead to another member each time.
+    const bool ambiguous = result.namesAtAddress.size() != 1 && result.liveCount > 1;
+    return ambiguous && namedPingCount(result, lookup.name) < kMaxRepeatedPings
+               ? std::optional(makeNamedPing(lookup.name))
+               : std::nullopt;
+}
+
+}  // namespace
+
+std::optional<CheckRequest> nextCheckRequest(const EndpointCheckResult& result) {
+    const CheckResponse* first = result.find(CheckKind::AsConfigured);
+    if (first == nullptr) {
+        return CheckRequest{};
+    }
+    switch (first->reply) {
+        case CheckReply::Closed:
+            return nextAfterClosed(result);
+        case CheckReply::Unresponsive:
+            return nextAfterTimeout(result);
+        case CheckReply::KeyRefused:
+            return nextKeyRequest(result);
+        case CheckReply::MemberList:
+            return nextAfterMemberList(result);
+        default:
+            return std::nullopt;
+    }
+}
+
+}  // namespace swimscope::poller

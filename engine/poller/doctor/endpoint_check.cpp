@@ -1,0 +1,490 @@
+#include "engine/poller/doctor/endpoint_check.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/seed.h"
+#include "engine/poller/limits.h"
+
+namespace swimscope::poller {
+
+namespace {
+
+constexpr std::size_t kPingTries = 3;
+/// With the number of the request behind it: for whom the contact's pings to us are.
+constexpr const char* kReverseProbePrefix = "swimscope-back-";
+/// How long a stream is read on after it is known not to be memberlist's: to see what it says.
+constexpr base::Duration kDrainTime = std::chrono::milliseconds(200);
+/// How long half a label stands alone. Whoever knows no labels has closed by then.
+constexpr base::Duration kPartialLabelDelay = std::chrono::milliseconds(500);
+
+/// Ours with this key first.
+wire::Security withPrimaryKey(const wire::Security& security, base::BytesView primary) {
+    wire::Security copy;
+    // The keys come from a ring: they make one again.
+    if (auto ring = wire::Keyring::create(security.keyring.keys(), primary)) {
+        copy.keyring = std::move(*ring);
+    }
+    copy.label = security.label;
+    copy.verifyIncoming = security.verifyIncoming;
+    copy.verifyOutgoing = security.verifyOutgoing;
+    copy.protocolVersion = security.protocolVersion;
+    return copy;
+}
+
+}  // namespace
+
+EndpointCheck::EndpointCheck(PollerContext& context, const CheckEndpoint& command)
+    : m_context(context),
+      m_versions(command.versions),
+      m_unlabeled(withPrimaryKey(context.security, context.security.keyring.primary())) {
+    m_unlabeled.label.clear();
+    m_result.target = command.address;
+    m_result.expectedName = command.name;
+    m_result.reversePingRequested = command.reverseProbe;
+    m_result.keys = context.security.keyring.keys().size();
+    m_result.label = context.security.label;
+}
+
+base::Duration EndpointCheck::stepTimeout() const {
+    return m_context.options.streamTimeout / 4;
+}
+
+const wire::Security& EndpointCheck::securityFor(CheckKind kind) const {
+    return kind == CheckKind::Unlabeled  ? m_unlabeled
+           : kind == CheckKind::OtherKey ? m_otherKey
+                                         : m_context.security;
+}
+
+void EndpointCheck::begin(base::Instant now) {
+    const auto seed = base::parseSeed(m_result.target, m_context.options.defaultPort);
+    if (!seed || seed->port == 0) {
+        m_result.unresolved = true;
+        m_result.resolveError =
+            seed ? base::LocalizedText(base::phrase("there is no port 0")) : seed.error();
+        m_done = true;
+        return;
+    }
+    if (m_result.expectedName.empty()) {
+        m_result.expectedName = seed->name;
+    }
+    if (seed->ip) {
+        startWithAddresses(now, {base::Endpoint{*seed->ip, seed->port}});
+        return;
+    }
+    m_resolving = m_context.sender.resolve(seed->host, seed->port);
+    m_resolveDue = now + stepTimeout();
+}
+
+void EndpointCheck::cancel() {
+    if (m_connection) {
+        m_context.sender.close(m_connection->id);
+        m_connection.reset();
+    }
+    m_done = true;
+}
+
+bool EndpointCheck::handleResolved(base::Instant now, io::ResolveId id,
+                                   std::span<const base::Endpoint> addresses,
+                                   const base::LocalizedText& reason) {
+    if (m_resolving != id) {
+        return false;
+    }
+    m_resolving.reset();
+    if (addresses.empty()) {
+        m_result.unresolved = true;
+        m_result.resolveError = reason;
+        m_done = true;
+        return true;
+    }
+    startWithAddresses(
+        now, {addresses.begin(), addresses.begin() + static_cast<std::ptrdiff_t>(std::min(
+                                                         addresses.size(), kMaxAddressesTried))});
+    return true;
+}
+
+void EndpointCheck::startWithAddresses(base::Instant now, std::vector<base::Endpoint> addresses) {
+    m_addresses = std::move(addresses);
+    m_result.address = m_addresses.front();
+    startPings(now);
+    advance(now);
+}
+
+void EndpointCheck::startPings(base::Instant now) {
+    m_result.pingsDone = false;
+    m_result.unnamedPing = {};
+    m_result.namedPing = {};
+    m_result.reversePing = {};
+    m_unnamed = {};
+    m_named = {};
+    m_reverse = {};
+    sendPing(now, m_unnamed, m_result.unnamedPing);
+    // An address of the other family is no way back, and says nothing about one.
+    const PollerOptions& options = m_context.options;
+    if (m_result.reversePingRequested && options.self &&
+        options.selfFor(m_result.address).ip.isV4() == m_result.address.ip.isV4()) {
+        m_result.self = options.selfFor(m_result.address);
+        m_reverse.reverse = true;
+        sendPing(now, m_reverse, m_result.reversePing);
+    }
+    if (!m_result.expectedName.empty()) {
+        m_result.pingedName = m_result.expectedName;
+        m_named.name = m_result.expectedName;
+        sendPing(now, m_named, m_result.namedPing);
+    }
+}
+
+void EndpointCheck::sendPing(base::Instant now, Pinger& pinger, PingResult& pings) {
+    const std::uint32_t seqNo = m_context.sender.nextSeqNo();
+    if (pinger.reverse) {
+        m_context.probeLimiter.recordRequest(now, m_result.address);
+        m_context.sender.indirectPing(m_result.address, seqNo, m_result.self,
+                                      kReverseProbePrefix + std::to_string(seqNo));
+        ++m_context.indirectProbes;
+    } else {
+        m_context.sender.ping(m_result.address, seqNo, pinger.name);
+        ++m_context.pings;
+    }
+    ++pings.sent;
+    pinger.seqNos.push_back(seqNo);
+    pinger.sentAt.push_back(now);
+    pinger.due = now + m_context.options.pingTimeout;
+    pinger.done = false;
+}
+
+void EndpointCheck::retryPing(base::Instant now, Pinger& pinger, PingResult& pings) {
+    if (pinger.done || now < pinger.due) {
+        return;
+    }
+    if (pinger.seqNos.size() < kPingTries) {
+        sendPing(now, pinger, pings);
+    } else {
+        pinger.done = true;
+    }
+}
+
+bool EndpointCheck::recordReply(base::Instant now, const Pinger& pinger, PingResult& pings,
+                                std::uint32_t seqNo) {
+    const auto found = std::find(pinger.seqNos.begin(), pinger.seqNos.end(), seqNo);
+    if (found == pinger.seqNos.end()) {
+        return false;
+    }
+    if (!pings.rtt) {
+        pings.rtt = now - pinger.sentAt[static_cast<std::size_t>(found - pinger.seqNos.begin())];
+    }
+    return true;
+}
+
+bool EndpointCheck::handlePing(base::Instant now, const wire::Ping& handlePing) {
+    const auto match = std::find_if(
+        m_reverse.seqNos.begin(), m_reverse.seqNos.end(), [&handlePing](std::uint32_t seqNo) {
+            return handlePing.node == kReverseProbePrefix + std::to_string(seqNo);
+        });
+    if (match == m_reverse.seqNos.end()) {
+        return false;
+    }
+    recordReply(now, m_reverse, m_result.reversePing, *match);
+    m_reverse.done = true;
+    advance(now);
+    return true;
+}
+
+bool EndpointCheck::handleAck(base::Instant now, const wire::Ack& handleAck) {
+    if (recordReply(now, m_unnamed, m_result.unnamedPing, handleAck.seqNo)) {
+        m_unnamed.done = true;
+    } else if (recordReply(now, m_named, m_result.namedPing, handleAck.seqNo)) {
+        m_named.done = true;
+    } else {
+        return false;
+    }
+    advance(now);
+    return true;
+}
+
+bool EndpointCheck::handleSendError(base::Instant now, const base::Endpoint& to,
+                                    const io::NetworkError& error) {
+    if (!to.isSameAddress(m_result.address)) {
+        return false;
+    }
+    m_result.unnamedPing.sendError = error;
+    // What this computer refuses to send once it refuses again.
+    m_unnamed.done = true;
+    m_named.done = true;
+    m_reverse.done = true;
+    advance(now);
+    return true;
+}
+
+void EndpointCheck::open(base::Instant now, CheckRequest request) {
+    if (request.kind == CheckKind::OtherKey) {
+        m_otherKey =
+            withPrimaryKey(m_context.security, m_context.security.keyring.keys()[request.key]);
+    }
+    m_connection.emplace(Connection{});
+    Connection& connection = *m_connection;
+    connection.startedAt = now;
+    connection.due = now + stepTimeout();
+    connection.id = m_context.sender.open(
+        request.otherAddress.value_or(m_result.address), stepTimeout(),
+        request.targetName.empty() ? m_result.expectedName : request.targetName);
+    connection.raw.hasKey = m_result.keys > 0;
+    connection.decoder = std::make_unique<wire::StreamDecoder>(securityFor(request.kind),
+                                                               wire::StreamDecoder::Role::Dialer);
+    connection.request = std::move(request);
+}
+
+void EndpointCheck::sendRequest(const CheckRequest& request) {
+    Sender& sender = m_context.sender;
+    const io::ExchangeId id = m_connection->id;
+    switch (request.kind) {
+        case CheckKind::AsConfigured:
+            sender.label(id);
+            return sender.emptyPushPull(id);
+        case CheckKind::OtherKey:
+            sender.label(id);
+            return sender.emptyPushPull(id, m_otherKey);
+        case CheckKind::Unlabeled:
+            return sender.emptyPushPull(id, m_unlabeled);
+        case CheckKind::PartialLabel:
+            return sender.labelPrefix(id);
+        case CheckKind::Dskit:
+            sender.dskitStream(id);
+            sender.label(id);
+            return sender.emptyPushPull(id);
+        case CheckKind::TlsHello:
+            return sender.tlsHello(id);
+        case CheckKind::Ping:
+        case CheckKind::NamedPing:
+            sender.label(id);
+            return sender.streamPing(id, sender.nextSeqNo(), request.targetName);
+    }
+}
+
+bool EndpointCheck::handleOpened(base::Instant now, io::ExchangeId id) {
+    if (!isCurrentStream(id)) {
+        return false;
+    }
+    m_connection->open = true;
+    m_connection->due =
+        now + (m_connection->request.kind == CheckKind::PartialLabel ? kPartialLabelDelay
+                                                                     : stepTimeout() / 2);
+    m_connection->hardDeadline = now + m_context.options.streamTimeout;
+    sendRequest(m_connection->request);
+    return true;
+}
+
+bool EndpointCheck::handleData(base::Instant now, io::ExchangeId id, base::BytesView bytes) {
+    if (!isCurrentStream(id)) {
+        return false;
+    }
+    Connection& connection = *m_connection;
+    const std::size_t space = kMaxHead - connection.raw.head.size();
+    const base::BytesView prefix = bytes.first(std::min(bytes.size(), space));
+    connection.raw.head.insert(connection.raw.head.end(), prefix.begin(), prefix.end());
+    connection.raw.received += bytes.size();
+    if (connection.decoderDone) {
+        return true;
+    }
+    switch (connection.decoder->feed(bytes)) {
+        case wire::StreamDecoder::Progress::Done:
+            finishRequest(now, RawCheckResponse::End::Done);
+            return true;
+        case wire::StreamDecoder::Progress::Failed:
+            connection.decoderDone = true;
+            connection.raw.fault = connection.decoder->fault();
+            connection.raw.reason = connection.decoder->reason();
+            connection.due = now + kDrainTime;
+            return true;
+        case wire::StreamDecoder::Progress::NeedMore:
+            break;
+    }
+    connection.due = std::min(now + stepTimeout(), connection.hardDeadline);
+    if (connection.raw.received > kMaxCheckResponseBytes) {
+        connection.raw.reason = base::phrase("it is larger than any cluster's table should be");
+        finishRequest(now, RawCheckResponse::End::Faulted);
+    }
+    return true;
+}
+
+bool EndpointCheck::handleEnded(base::Instant now, io::ExchangeId id) {
+    if (!isCurrentStream(id)) {
+        return false;
+    }
+    Connection& connection = *m_connection;
+    if (!connection.decoderDone && connection.raw.received > 0 &&
+        connection.decoder->endOfInput() == wire::StreamDecoder::Progress::Failed) {
+        connection.raw.fault = connection.decoder->fault();
+        connection.raw.reason = connection.decoder->reason();
+    }
+    finishRequest(now, RawCheckResponse::End::Closed);
+    return true;
+}
+
+bool EndpointCheck::handleFailed(base::Instant now, io::ExchangeId id,
+                                 const io::NetworkError& error) {
+    if (!isCurrentStream(id)) {
+        return false;
+    }
+    Connection& connection = *m_connection;
+    if (!connection.decoderDone) {
+        connection.raw.reason = error.reason;
+        connection.raw.failure = error.kind;
+    }
+    finishRequest(
+        now, connection.open ? RawCheckResponse::End::Closed : RawCheckResponse::End::NotOpened);
+    return true;
+}
+
+void EndpointCheck::finishRequest(base::Instant now, RawCheckResponse::End end) {
+    Connection connection = std::move(*m_connection);
+    m_connection.reset();
+    m_context.sender.close(connection.id);
+    connection.raw.end = end;
+    connection.raw.elapsed = now - connection.startedAt;
+    const bool done = end == RawCheckResponse::End::Done;
+    const CheckKind kind = connection.request.kind;
+    const base::Endpoint at = connection.request.otherAddress.value_or(m_result.address);
+    CheckResponse response = classifyResponse(std::move(connection.request), connection.raw,
+                                              done ? &connection.decoder->message() : nullptr);
+    response.address = at;
+    if (done && response.reply == CheckReply::MemberList &&
+        (kind == CheckKind::AsConfigured || kind == CheckKind::OtherKey)) {
+        readMemberList(std::get<wire::PushPull>(connection.decoder->message()));
+    }
+    m_result.responses.push_back(std::move(response));
+    if (kind == CheckKind::AsConfigured && end == RawCheckResponse::End::NotOpened &&
+        m_address + 1 < m_addresses.size()) {
+        m_result.address = m_addresses[++m_address];
+        startPings(now);
+        open(now, CheckRequest{});
+        return;
+    }
+    // Whoever needs a name in every ping answers to the one that its table gives it.
+    if (!m_result.namesAtAddress.empty() && m_result.expectedName.empty() &&
+        m_named.seqNos.empty()) {
+        m_result.pingedName = m_result.namesAtAddress.front();
+        m_named.name = m_result.pingedName;
+        sendPing(now, m_named, m_result.namedPing);
+    }
+    advance(now);
+}
+
+void EndpointCheck::readMemberList(const wire::PushPull& table) {
+    std::vector<ViewRow> rows;
+    rows.reserve(std::min(table.nodes.size(), kMaxRows));
+    std::vector<std::string> nonLive;
+    while (rows.size() < std::min(table.nodes.size(), kMaxRows)) {
+        const wire::PushNodeState node = table.nodes[rows.size()];
+        const auto ip = base::IpAddress::fromBytes(node.addr);
+        const base::Endpoint at{ip.value_or(base::IpAddress{}).unmapped(),
+                                node.port == 0 ? m_context.options.defaultPort : node.port};
+        const bool alive = node.state == static_cast<std::int64_t>(wire::NodeState::Alive);
+        if (alive) {
+            addLiveMember({std::string(node.name), at});
+        } else if (nonLive.empty() && at.isSameAddress(m_result.address)) {
+            nonLive.emplace_back(node.name);
+        }
+        rows.push_back({wire::Identity::create(node.name, {}, {}, node.vsn), node.incarnation,
+                        alive ? ReportedState::Alive : ReportedState::Dead});
+    }
+    if (m_result.namesAtAddress.empty()) {
+        m_result.namesAtAddress = std::move(nonLive);
+    }
+    m_result.rows = table.nodes.size();
+    m_result.versionConflict = findVersionConflict(rows);
+    if (!m_versions.empty()) {
+        m_result.localVersionConflict = findJoinVersionConflict(rows, m_versions);
+    }
+    m_result.memberList = std::move(rows);
+}
+
+/// Whoever is placed at the dialled address or expected there comes first and is never left out.
+void EndpointCheck::addLiveMember(ListedMember member) {
+    ++m_result.liveCount;
+    const bool atAddress = member.address.isSameAddress(m_result.address);
+    const bool include = member.name == m_result.expectedName ||
+                         (atAddress && m_result.namesAtAddress.size() < kMaxNamesAtAddress);
+    if (atAddress && include) {
+        m_result.namesAtAddress.push_back(member.name);
+    }
+    std::vector<ListedMember>& members = m_result.members;
+    if (include) {
+        members.insert(members.begin(), std::move(member));
+    } else if (members.size() < kMaxNameGuesses) {
+        members.push_back(std::move(member));
+    }
+}
+
+void EndpointCheck::advance(base::Instant now) {
+    if (m_done || m_connection || m_addresses.empty()) {
+        return;
+    }
+    m_result.pingsDone = m_unnamed.done && m_named.done;
+    if (auto next = nextCheckRequest(m_result)) {
+        open(now, *std::move(next));
+        return;
+    }
+    m_done = (m_result.pingsDone && m_reverse.done) || !needsPingResults(m_result);
+}
+
+void EndpointCheck::expire(base::Instant now) {
+    if (m_done) {
+        return;
+    }
+    if (m_resolving && now >= m_resolveDue) {
+        m_resolving.reset();
+        m_result.unresolved = true;
+        m_result.resolveError = "the resolver did not answer";
+        m_done = true;
+        return;
+    }
+    retryPing(now, m_unnamed, m_result.unnamedPing);
+    retryPing(now, m_named, m_result.namedPing);
+    retryPing(now, m_reverse, m_result.reversePing);
+    if (m_connection && now >= m_connection->due) {
+        Connection& connection = *m_connection;
+        if (connection.open && !connection.raw.followUpSent && connection.raw.received == 0) {
+            sendFollowUp(now);
+        } else {
+            if (!connection.open) {
+                connection.raw.reason = base::phrase("timed out");
+            } else if (connection.raw.reason.empty()) {
+                connection.raw.reason = base::phrase("the rest did not come in time");
+            }
+            finishRequest(now, connection.open ? RawCheckResponse::End::TimedOut
+                                               : RawCheckResponse::End::NotOpened);
+        }
+    }
+    advance(now);
+}
+
+void EndpointCheck::sendFollowUp(base::Instant now) {
+    m_connection->raw.followUpSent = true;
+    m_connection->due = now + stepTimeout() / 2;
+    if (m_connection->request.kind == CheckKind::PartialLabel) {
+        m_context.sender.labelSuffix(m_connection->id);
+    } else {
+        // A server that reads lines still waits for the end of the first.
+        m_context.sender.lineTerminators(m_connection->id);
+    }
+}
+
+std::optional<base::Instant> EndpointCheck::deadline() const {
+    if (m_done) {
+        return std::nullopt;
+    }
+    std::optional<base::Instant> first;
+    const auto consider = [&](bool include, base::Instant due) {
+        if (include && (!first || due < *first)) {
+            first = due;
+        }
+    };
+    consider(m_resolving.has_value(), m_resolveDue);
+    consider(m_connection.has_value(), m_connection ? m_connection->due : base::Instant{});
+    consider(!m_unnamed.done, m_unnamed.due);
+    consider(!m_named.done, m_named.due);
+    consider(!m_reverse.done, m_reverse.due);
+    return first;
+}
+
+}  // namespace swimscope::poller

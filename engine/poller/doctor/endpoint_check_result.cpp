@@ -1,0 +1,66 @@
+#include "engine/poller/doctor/endpoint_check_result.h"
+
+#include <algorithm>
+
+namespace swimscope::poller {
+
+const CheckResponse* EndpointCheckResult::find(CheckKind kind) const {
+    const auto found =
+        std::find_if(responses.rbegin(), responses.rend(),
+                     [&](const CheckResponse& entry) { return entry.request.kind == kind; });
+    return found == responses.rend() ? nullptr : &*found;
+}
+
+NamedPingCounts EndpointCheckResult::countNamedPings(const std::string& name) const {
+    NamedPingCounts counts;
+    for (const CheckResponse& response : responses) {
+        if (response.request.kind == CheckKind::NamedPing && !response.request.otherAddress &&
+            response.request.targetName == name) {
+            counts.acked += response.reply == CheckReply::Ack;
+            counts.rejected += response.reply == CheckReply::Closed;
+        }
+    }
+    return counts;
+}
+
+namespace {
+
+/// Everybody whom the table calls alive was asked for, so that one of them should have answered.
+bool allNamesRejected(const EndpointCheckResult& result) {
+    return result.liveCount > 1 && result.liveCount == result.members.size() &&
+           std::all_of(result.members.begin(), result.members.end(),
+                       [&](const ListedMember& entry) {
+                           return result.countNamedPings(entry.name).rejected > 0;
+                       });
+}
+
+bool acksUnnamedPing(const EndpointCheckResult& result) {
+    const CheckResponse* ping = result.find(CheckKind::Ping);
+    return ping != nullptr && ping->reply == CheckReply::Ack;
+}
+
+}  // namespace
+
+NameLookup lookUpName(const EndpointCheckResult& result) {
+    NameLookup lookup;
+    const auto consider = [&](const std::string& name, bool ackedByUdp) {
+        const NamedPingCounts counts = result.countNamedPings(name);
+        if (counts.acked == 0 && !ackedByUdp) {
+            return;
+        }
+        lookup.varies = lookup.varies || counts.rejected > 0 || !lookup.name.empty();
+        (lookup.name.empty() ? lookup.name : lookup.otherName) = name;
+    };
+    if (!result.pingedName.empty()) {
+        consider(result.pingedName, result.namedPing.rtt.has_value());
+    }
+    for (const ListedMember& entry : result.members) {
+        if (entry.name != result.pingedName) {
+            consider(entry.name, /*ackedByUdp=*/false);
+        }
+    }
+    lookup.varies = lookup.varies || (allNamesRejected(result) && acksUnnamedPing(result));
+    return lookup;
+}
+
+}  // namespace swimscope::poller

@@ -1,0 +1,150 @@
+#include "engine/poller/doctor/version_ranges.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <map>
+#include <utility>
+
+namespace swimscope::poller {
+
+namespace {
+
+constexpr std::size_t kVersions = 6;
+/// Where the minimum, the maximum and the spoken version of each protocol are (protocol.md 1.2).
+struct VersionLayout {
+    std::size_t min;
+    std::size_t max;
+    std::size_t cur;
+    /// The spoken version, its own range, and the others'.
+    base::Template<3> mismatchText;
+};
+constexpr VersionLayout kVersionLayouts[] = {
+    {0, 1, 2,
+     base::Template<3>("speaks protocol {0} and understands {1}, while the others meet in {2}")},
+    {3, 4, 5,
+     base::Template<3>(
+         "speaks application protocol {0} and understands {1}, while the others meet in {2}")}};
+
+using Vsn = std::array<std::uint8_t, kVersions>;
+
+/// Members that say the same; what they say counts for the range only when they live.
+struct Group {
+    Vsn vsn{};
+    bool setsRange = false;
+    std::vector<const ViewRow*> rows;
+};
+
+struct Range {
+    unsigned min = 0;
+    unsigned max = 255;
+    bool contains(unsigned version) const { return min <= version && version <= max; }
+};
+
+std::vector<Group> groupByVersion(std::span<const ViewRow> rows) {
+    std::map<std::pair<Vsn, bool>, std::vector<const ViewRow*>> found;
+    for (const ViewRow& row : rows) {
+        const base::BytesView bytes = row.identity->versionBytes();
+        Vsn vsn{};
+        if (bytes.size() >= kVersions) {
+            std::copy_n(bytes.begin(), kVersions, vsn.begin());
+        }
+        const bool setsRange = row.state == ReportedState::Alive && bytes.size() + 1 >= kVersions;
+        found[{vsn, setsRange}].push_back(&row);
+    }
+    std::vector<Group> groups;
+    groups.reserve(found.size());
+    for (auto& [key, members] : found) {
+        groups.push_back({key.first, key.second, std::move(members)});
+    }
+    std::stable_sort(groups.begin(), groups.end(),
+                     [](const Group& a, const Group& b) { return a.rows.size() < b.rows.size(); });
+    return groups;
+}
+
+Range commonRange(const std::vector<Group>& groups, const VersionLayout& layout,
+                  const Group* excluded) {
+    Range range;
+    for (const Group& group : groups) {
+        if (group.setsRange && &group != excluded) {
+            range.min = std::max<unsigned>(range.min, group.vsn[layout.min]);
+            range.max = std::min<unsigned>(range.max, group.vsn[layout.max]);
+        }
+    }
+    return range;
+}
+
+bool areCompatible(const std::vector<Group>& groups, const Group* excluded) {
+    return std::all_of(
+        std::begin(kVersionLayouts), std::end(kVersionLayouts), [&](const VersionLayout& layout) {
+            const Range range = commonRange(groups, layout, excluded);
+            return std::all_of(groups.begin(), groups.end(), [&](const Group& group) {
+                return &group == excluded || range.contains(group.vsn[layout.cur]);
+            });
+        });
+}
+
+base::Phrase formatRange(unsigned min, unsigned max) {
+    return min == max ? base::phrase("{0}", min) : base::phrase("{0} to {1}", min, max);
+}
+
+base::Phrase describe(const std::vector<Group>& groups, const Group& outlier) {
+    if (std::all_of(outlier.vsn.begin(), outlier.vsn.end(), [](auto byte) { return byte == 0; })) {
+        return base::phrase("names no protocol version at all");
+    }
+    for (const VersionLayout& layout : kVersionLayouts) {
+        const Range peerRange = commonRange(groups, layout, &outlier);
+        const Range nodeRange{outlier.vsn[layout.min], outlier.vsn[layout.max]};
+        const unsigned current = outlier.vsn[layout.cur];
+        const bool narrows =
+            outlier.setsRange && (nodeRange.min > peerRange.min || nodeRange.max < peerRange.max);
+        if (!peerRange.contains(current) || narrows) {
+            return base::phrase(layout.mismatchText, current,
+                                formatRange(nodeRange.min, nodeRange.max),
+                                formatRange(peerRange.min, peerRange.max));
+        }
+    }
+    return base::phrase("does not fit the others");
+}
+
+}  // namespace
+
+std::optional<VersionConflict> findVersionConflict(std::span<const ViewRow> rows) {
+    const std::vector<Group> groups = groupByVersion(rows);
+    if (areCompatible(groups, nullptr)) {
+        return std::nullopt;
+    }
+    VersionConflict conflict;
+    const auto outlier = std::find_if(groups.begin(), groups.end(), [&](const Group& group) {
+        return areCompatible(groups, &group);
+    });
+    if (outlier == groups.end()) {
+        conflict.description = base::phrase("several members exclude each other");
+        return conflict;
+    }
+    conflict.description = describe(groups, *outlier);
+    conflict.incompatibleCount = outlier->rows.size();
+    for (std::size_t i = 0; i < std::min(kMaxIncompatibleNodes, outlier->rows.size()); ++i) {
+        conflict.incompatibleNodes.emplace_back(outlier->rows[i]->name());
+    }
+    return conflict;
+}
+
+std::optional<base::Phrase> findJoinVersionConflict(std::span<const ViewRow> rows,
+                                                    const base::Bytes& versions) {
+    if (!areCompatible(groupByVersion(rows), nullptr)) {
+        return std::nullopt;
+    }
+    std::vector<ViewRow> all(rows.begin(), rows.end());
+    all.push_back({wire::Identity::create({}, {}, {}, versions), 0, ReportedState::Alive});
+    const std::vector<Group> groups = groupByVersion(all);
+    if (areCompatible(groups, nullptr)) {
+        return std::nullopt;
+    }
+    const auto newcomer = std::find_if(groups.begin(), groups.end(), [&all](const Group& group) {
+        return std::find(group.rows.begin(), group.rows.end(), &all.back()) != group.rows.end();
+    });
+    return describe(groups, *newcomer);
+}
+
+}  // namespace swimscope::poller

@@ -1,0 +1,93 @@
+#include "engine/poller/fetch/fetch_response.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/poller/limits.h"
+#include "engine/wire/push_pull_reader.h"
+
+namespace swimscope::poller {
+
+namespace {
+
+ReportedState toReportedState(std::int64_t state) {
+    switch (state) {
+        case static_cast<std::int64_t>(wire::NodeState::Alive):
+            return ReportedState::Alive;
+        case static_cast<std::int64_t>(wire::NodeState::Suspect):
+            return ReportedState::Suspect;
+        case static_cast<std::int64_t>(wire::NodeState::Dead):
+            return ReportedState::Dead;
+        case static_cast<std::int64_t>(wire::NodeState::Left):
+            return ReportedState::Left;
+        default:
+            return ReportedState::Unknown;
+    }
+}
+
+/// In order of name; of several rows with one name the last one that came stays.
+void sortAndDeduplicate(std::vector<ViewRow>& rows) {
+    std::stable_sort(rows.begin(), rows.end(),
+                     [](const ViewRow& a, const ViewRow& b) { return a.name() < b.name(); });
+    std::size_t count = 0;
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        if (i + 1 < rows.size() && rows[i].name() == rows[i + 1].name()) {
+            continue;
+        }
+        if (count != i) {
+            rows[count] = std::move(rows[i]);
+        }
+        ++count;
+    }
+    rows.resize(count);
+    rows.shrink_to_fit();
+}
+
+base::Phrase formatMissingRows(std::size_t missing, std::size_t read) {
+    return base::phrase("{0} of {1} announced members did not come", missing, missing + read);
+}
+
+}  // namespace
+
+FetchResponse parseFetchResponse(base::BytesView body, IdentityCache& identities,
+                                 std::uint16_t port) {
+    FetchResponse response;
+    wire::PushPullReader reader(body);
+    std::size_t tooLong = 0;
+    while (response.rows.size() < kMaxRows) {
+        const auto node = reader.next();
+        if (!node) {
+            break;
+        }
+        if (node->name.size() > kMaxNameBytes || node->meta.size() > kMaxMetaBytes) {
+            ++tooLong;
+            continue;
+        }
+        response.rows.push_back(
+            {identities.intern(*node, port), node->incarnation, toReportedState(node->state)});
+    }
+    if (reader.missing() > 0) {
+        response.partial = true;
+        response.reason = response.rows.size() == kMaxRows
+                              ? base::phrase("more than {0} members are not shown", kMaxRows)
+                              : formatMissingRows(reader.missing(), response.rows.size());
+    }
+    if (!response.partial && tooLong > 0) {
+        response.partial = true;
+        response.reason = base::plural(
+            tooLong,
+            "{0} member is not shown: its name or its metadata is longer than any real one",
+            "{0} members are not shown: their names or their metadata are longer than any real one",
+            tooLong);
+    }
+    const base::BytesView state = reader.userState();
+    response.userState = base::toBytes(state.first(std::min(state.size(), kMaxUserStateBytes)));
+    if (!response.partial && !reader.isUserStateComplete()) {
+        response.partial = true;
+        response.reason = base::phrase("the application's state is cut");
+    }
+    sortAndDeduplicate(response.rows);
+    return response;
+}
+
+}  // namespace swimscope::poller

@@ -1,0 +1,253 @@
+#include "engine/poller/fetch/fetch_scheduler.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/poller/limits.h"
+
+namespace swimscope::poller {
+
+namespace {
+
+/// Before a host that is still being read is looked at again.
+constexpr base::Duration kBusyPause = std::chrono::milliseconds(10);
+
+}  // namespace
+
+void FetchScheduler::add(Request request) {
+    (request.presumedDown ? m_presumedDown : m_ready).push_back(std::move(request));
+}
+
+void FetchScheduler::cancelRound() {
+    const auto inRound = [](const Request& request) { return !request.commandId; };
+    std::erase_if(m_ready, inRound);
+    m_presumedDown.clear();
+    std::erase_if(m_deferred, [&](const auto& entry) { return inRound(entry.second); });
+    for (auto next = m_running.begin(); next != m_running.end();) {
+        const auto current = next++;
+        current->second.inRound = false;
+        if (!current->second.request.commandId) {
+            if (current->second.hasSlot) {
+                m_throttle.release();
+            }
+            m_running.erase(current);
+        }
+    }
+}
+
+bool FetchScheduler::hasDownNodeFetches() const {
+    return !m_presumedDown.empty() ||
+           std::any_of(m_running.begin(), m_running.end(), [](const auto& entry) {
+               return entry.second.request.presumedDown && !entry.second.fetch->isSettled();
+           });
+}
+
+std::string FetchScheduler::responderName(const base::Endpoint& address) const {
+    const auto found = m_responders.find(address);
+    return found == m_responders.end() ? std::string() : found->second.name;
+}
+
+TcpRequest* FetchScheduler::findRequest(io::ExchangeId id) {
+    for (auto& [address, running] : m_running) {
+        if (TcpRequest* found = running.fetch->findRequest(id)) {
+            running.due = base::Instant::min();
+            return found;
+        }
+    }
+    return nullptr;
+}
+
+bool FetchScheduler::handleAck(base::Instant now, const wire::Ack& handleAck) {
+    const auto found = std::find_if(m_running.begin(), m_running.end(), [&](auto& entry) {
+        return entry.second.fetch->handleAck(now, handleAck);
+    });
+    if (found == m_running.end()) {
+        return false;
+    }
+    found->second.due = base::Instant::min();
+    return true;
+}
+
+bool FetchScheduler::handleSendError(const base::Endpoint& to, const io::NetworkError& error) {
+    const auto found = m_running.find(to);
+    if (found == m_running.end() || !found->second.fetch->handleSendError(to, error)) {
+        return false;
+    }
+    found->second.due = base::Instant::min();
+    return true;
+}
+
+void FetchScheduler::process(base::Instant now) {
+    for (auto next = m_running.begin(); next != m_running.end();) {
+        const auto current = next++;
+        ActiveFetch& running = current->second;
+        if (now < running.due) {
+            continue;
+        }
+        running.fetch->expire(now);
+        dispatchUpdates(now, running);
+        if (running.hasSlot && now >= running.fetch->idleFrom()) {
+            running.hasSlot = false;
+            m_throttle.release();
+        }
+        if (running.fetch->isDone()) {
+            const ActiveFetch finished = std::move(running);
+            m_running.erase(current);
+            finish(now, finished);
+        } else {
+            running.due = nextDeadline(running);
+        }
+    }
+    startAll(now);
+}
+
+base::Instant FetchScheduler::nextDeadline(const ActiveFetch& running) {
+    const base::Instant due = running.fetch->deadline();
+    return running.hasSlot ? std::min(due, running.fetch->idleFrom()) : due;
+}
+
+void FetchScheduler::dispatchUpdates(base::Instant now, ActiveFetch& running) {
+    MemberFetch::Updates updates = running.fetch->takeUpdates();
+    PollTarget& target = running.request.target;
+    if (target.name.empty() && updates.failure) {
+        // The answers of others have said meanwhile who is there.
+        target.name = m_listener.nameAtAddress(target.address);
+    }
+    if (updates.view) {
+        running.inRound = false;
+        m_throttle.recordSuccess();
+        m_listener.onFetchSucceeded(now, running.request, updates.view);
+        running.request.commandId.reset();
+    } else if (updates.failure) {
+        if (m_context.knownMembers.findView(target.name) == nullptr) {
+            m_throttle.recordFailure();
+        }
+        m_listener.onFetchFailed(now, running.request, *updates.failure);
+    }
+    for (PingCompleted& ping : updates.pings) {
+        ping.node = ping.node.empty() ? target.name : ping.node;
+        m_context.emitEvent(std::move(ping));
+    }
+    if (running.request.commandId && running.fetch->hasFailed()) {
+        m_listener.onCommandFailed(now, *std::exchange(running.request.commandId, std::nullopt),
+                                   *running.fetch->failure());
+    }
+    if (running.inRound && running.fetch->isSettled()) {
+        running.inRound = false;
+        m_listener.onRoundFetchFailed(now, running.request, *running.fetch->failure());
+    }
+}
+
+void FetchScheduler::finish(base::Instant now, const ActiveFetch& finished) {
+    const base::Endpoint& address = finished.request.target.address;
+    m_throttle.startCooldown(now, address);
+    if (m_responders.size() < kMaxHosts || m_responders.contains(address)) {
+        m_responders[address] = finished.fetch->task().responder;
+    }
+}
+
+void FetchScheduler::startAll(base::Instant now) {
+    while (!m_deferred.empty() && m_deferred.begin()->first <= now) {
+        m_ready.push_back(std::move(m_deferred.begin()->second));
+        m_deferred.erase(m_deferred.begin());
+    }
+    m_nextSlot.reset();
+    // Whoever is held gone takes no more than half of the slots, so that a round finds room.
+    while (!m_ready.empty() ||
+           (!m_presumedDown.empty() && 2 * m_throttle.active() < m_context.options.concurrent)) {
+        const auto slot = m_throttle.nextSlotTime(now);
+        if (!slot || m_running.size() >= m_context.options.concurrent + kMaxStalledFetches) {
+            return;
+        }
+        if (*slot > now) {
+            m_nextSlot = slot;
+            return;
+        }
+        std::deque<Request>& from = m_ready.empty() ? m_presumedDown : m_ready;
+        Request request = std::move(from.front());
+        from.pop_front();
+        schedule(now, std::move(request));
+    }
+}
+
+void FetchScheduler::schedule(base::Instant now, Request request) {
+    const LocalNodeSource& localNode = m_context.localNode;
+    const bool isLocal =
+        localNode.read && !request.commandId && request.target.address == localNode.address;
+    if (const MemberViewRef view = isLocal ? localNode.read(now) : nullptr) {
+        return m_listener.onFetchSucceeded(now, request, view);
+    }
+    const auto running = m_running.find(request.target.address);
+    const base::Instant from = m_throttle.hostReadyAt(request.target.address);
+    if (running != m_running.end()) {
+        ActiveFetch& busy = running->second;
+        if (!request.commandId && !request.presumedDown && busy.fetch->isWaiting()) {
+            // Nobody is asked twice at once: this round waits for the same answer.
+            busy.inRound = true;
+            busy.fetch->rearmFailureReport(now);
+            dispatchUpdates(now, busy);
+            busy.due = nextDeadline(busy);
+        } else if (!request.presumedDown) {
+            m_deferred.emplace(now + kBusyPause, std::move(request));
+        }
+    } else if (from <= now) {
+        start(now, std::move(request));
+    } else if (!request.presumedDown) {
+        m_deferred.emplace(from, std::move(request));
+    }
+}
+
+void FetchScheduler::start(base::Instant now, Request request) {
+    const base::Endpoint address = request.target.address;
+    MemberFetch::Task task;
+    task.address = address;
+    task.expectedName = m_listener.nameAtAddress(address);
+    task.presumedDown = request.presumedDown;
+    if (const auto known = m_responders.find(address); known != m_responders.end()) {
+        task.responder = known->second;
+    }
+    if (task.responder.name.empty()) {
+        task.responder.name = request.target.name;
+    }
+    m_throttle.acquire(now);
+    ++m_context.fetches;
+    ActiveFetch running;
+    running.inRound = !request.commandId && !request.presumedDown;
+    running.request = std::move(request);
+    running.fetch = std::make_unique<MemberFetch>(now, m_context, m_identities, std::move(task));
+    running.due = nextDeadline(running);
+    m_running.emplace(address, std::move(running));
+}
+
+void FetchScheduler::enforceBufferLimit(base::Instant now) {
+    std::size_t total = 0;
+    ActiveFetch* longest = nullptr;
+    for (auto& [address, running] : m_running) {
+        total += running.fetch->bufferedBytes();
+        if (longest == nullptr ||
+            running.fetch->bufferedBytes() > longest->fetch->bufferedBytes()) {
+            longest = &running;
+        }
+    }
+    if (total > kMaxBufferedBytes) {
+        longest->fetch->truncate(now,
+                                 base::phrase("cut short: unfinished answers hold too many bytes"));
+        longest->due = base::Instant::min();
+    }
+}
+
+std::optional<base::Instant> FetchScheduler::deadline() const {
+    std::optional<base::Instant> first = m_nextSlot;
+    const auto consider = [&first](base::Instant when) {
+        first = first ? std::min(*first, when) : when;
+    };
+    for (const auto& [address, running] : m_running) {
+        consider(running.due);
+    }
+    if (!m_deferred.empty()) {
+        consider(m_deferred.begin()->first);
+    }
+    return first;
+}
+
+}  // namespace swimscope::poller

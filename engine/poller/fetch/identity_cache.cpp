@@ -1,0 +1,86 @@
+#include "engine/poller/fetch/identity_cache.h"
+
+#include <cstdint>
+#include <string_view>
+#include <utility>
+
+namespace swimscope::poller {
+
+namespace {
+
+constexpr std::size_t kSlots = std::size_t{1} << 16;
+/// Neighbours that an identity may take the place of.
+constexpr std::size_t kWays = 8;
+/// Slots that are looked at for each new identity: at most kSlots / kSlotsPerEviction unused ones
+/// pile up.
+constexpr std::size_t kSlotsPerEviction = 16;
+
+/// FNV-1a: the same on every machine.
+class Hash {
+public:
+    void add(base::BytesView bytes) {
+        for (const std::uint8_t byte : bytes) {
+            add(byte);
+        }
+        add(static_cast<std::uint8_t>(bytes.size()));
+    }
+    void add(std::uint8_t byte) { m_value = (m_value ^ byte) * 0x100000001b3u; }
+    std::size_t value() const { return static_cast<std::size_t>(m_value ^ m_value >> 32); }
+
+private:
+    std::uint64_t m_value = 0xcbf29ce484222325u;
+};
+
+std::uint16_t effectivePort(const wire::PushNodeState& node, std::uint16_t port) {
+    return node.port == 0 ? port : node.port;
+}
+
+/// Addresses of an impossible length are shown as none.
+base::Endpoint nodeAddress(const wire::PushNodeState& node, std::uint16_t port) {
+    return {base::IpAddress::fromBytes(node.addr).value_or(base::IpAddress{}),
+            effectivePort(node, port)};
+}
+
+bool matches(const wire::Identity& known, const wire::PushNodeState& node,
+             const base::Endpoint& address) {
+    return known.name() == node.name && known.port() == address.port &&
+           address.ip.hasBytes(known.ipBytes()) && base::equal(known.meta(), node.meta) &&
+           base::equal(known.versionBytes(), node.vsn);
+}
+
+}  // namespace
+
+IdentityCache::IdentityCache() : m_slots(kSlots + kWays) {}
+
+wire::IdentityRef IdentityCache::intern(const wire::PushNodeState& node, std::uint16_t port) {
+    const base::Endpoint address = nodeAddress(node, port);
+    Hash hash;
+    hash.add(base::asBytes(node.name));
+    hash.add(address.ip.bytes());
+    hash.add(static_cast<std::uint8_t>(address.port));
+    hash.add(static_cast<std::uint8_t>(address.port >> 8));
+    hash.add(node.meta);
+    hash.add(node.vsn);
+    const std::size_t first = hash.value() % kSlots;
+    std::size_t free = first;
+    for (std::size_t slot = first + kWays; slot-- > first;) {
+        const wire::IdentityRef& known = m_slots[slot];
+        if (known && matches(*known, node, address)) {
+            return known;
+        }
+        free = known.isShared() ? free : slot;
+    }
+    evictUnused();
+    return m_slots[free] = wire::Identity::create(node.name, address, node.meta, node.vsn);
+}
+
+void IdentityCache::evictUnused() {
+    for (std::size_t i = 0; i < kSlotsPerEviction; ++i) {
+        m_evictionCursor = m_evictionCursor + 1 == m_slots.size() ? 0 : m_evictionCursor + 1;
+        if (!m_slots[m_evictionCursor].isShared()) {
+            m_slots[m_evictionCursor] = {};
+        }
+    }
+}
+
+}  // namespace swimscope::poller

@@ -1,0 +1,424 @@
+#include "engine/poller/fetch/member_fetch.h"
+
+#include <algorithm>
+#include <deque>
+#include <utility>
+
+#include "engine/poller/known_members.h"
+#include "engine/poller/limits.h"
+
+namespace swimscope::poller {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// How long somebody may say nothing.
+struct Timeouts {
+    /// Until it is pinged by datagram, so many times at most, and by stream if it takes streams.
+    base::Duration udpPingAfter;
+    unsigned pings;
+    base::Duration tcpPingAfter;
+    /// Until it is said that nothing comes.
+    base::Duration reportAfter;
+    /// The system knows after three seconds that no such host is on its link.
+    base::Duration connectTimeout;
+};
+constexpr Timeouts kDefaultTimeouts{1s, 2, 1s, 3s, base::Duration::max()};
+constexpr Timeouts kShortTimeouts{500ms, 1, 500ms, 1s, 4s};
+/// Whoever says nothing for this long does not keep others waiting.
+constexpr base::Duration kIdle = 500ms;
+/// A table does not wait longer for the name of its observer.
+constexpr base::Duration kNameSearchWait = 1s;
+
+const Timeouts& timeoutsFor(const MemberFetch::Task& task) {
+    return task.presumedDown ? kShortTimeouts : kDefaultTimeouts;
+}
+
+/// Who may have given this table, the likeliest first: who answered there before, whom the table
+/// places there, then everybody else who lives, or, where nobody lives, who left: nobody suspects
+/// itself. Names up to `after` were tried in vain by earlier rounds.
+std::deque<std::string> candidateNames(const MemberView& view, const std::string& first,
+                                       const std::string& after) {
+    std::deque<std::string> atAddress;
+    std::deque<std::string> remaining;
+    for (const ReportedState state : {ReportedState::Alive, ReportedState::Left}) {
+        for (const ViewRow& row : view.rows) {
+            if (row.state != state || row.name() == first || row.name().empty()) {
+                continue;
+            }
+            if (row.identity->address().isSameAddress(view.address)) {
+                atAddress.emplace_back(row.name());
+            } else if (row.name() > after) {
+                remaining.emplace_back(row.name());
+            }
+        }
+        if (!atAddress.empty() || !remaining.empty() || !first.empty()) {
+            break;
+        }
+    }
+    if (!first.empty()) {
+        atAddress.push_front(first);
+    }
+    atAddress.insert(atAddress.end(), remaining.begin(), remaining.end());
+    atAddress.resize(std::min(atAddress.size(), kMaxNameGuesses));
+    return atAddress;
+}
+
+/// Whom the table places where it was asked: who is expected there, or the first by name.
+std::string nameAtAddress(const MemberView& view, const std::string& expectedName) {
+    std::string name;
+    for (const ViewRow& row : view.rows) {
+        if (!isLiveState(row.state) || !row.identity->address().isSameAddress(view.address)) {
+            continue;
+        }
+        if (row.name() == expectedName) {
+            return expectedName;
+        }
+        name = name.empty() ? row.name() : name;
+    }
+    return name.empty() ? expectedName : name;
+}
+
+/// The one living member that the table places where it was asked; "" for none and for several.
+std::string soleNameAtAddress(const MemberView& view) {
+    std::string name;
+    for (const ViewRow& row : view.rows) {
+        if (isLiveState(row.state) && row.identity->address().isSameAddress(view.address)) {
+            if (!name.empty()) {
+                return {};
+            }
+            name = row.name();
+        }
+    }
+    return name;
+}
+
+/// An address that is one member's own is not a balancer's.
+bool isSoleAdvertiser(const MemberView& view, const std::string& name) {
+    bool home = false;
+    for (const ViewRow& row : view.rows) {
+        if (isLiveState(row.state) && row.identity->address().isSameAddress(view.address)) {
+            if (row.name() != name) {
+                return false;
+            }
+            home = true;
+        }
+    }
+    return home;
+}
+
+MemberFetch::FailureInfo makeTimeoutFailure(const TcpRequest& request, base::Duration waited) {
+    return request.accepted()
+               ? MemberFetch::FailureInfo{FetchError::Unresponsive,
+                                          base::phrase("it accepts connections and is "
+                                                       "unresponsive: not a byte within {0}",
+                                                       formatTimeout(waited))}
+               : MemberFetch::FailureInfo{
+                     FetchError::TimedOut,
+                     base::phrase("it can not be reached: no connection within {0}",
+                                  formatTimeout(waited))};
+}
+
+}  // namespace
+
+MemberFetch::MemberFetch(base::Instant now, PollerContext& context, IdentityCache& identities,
+                         Task task)
+    : m_context(context), m_identities(identities), m_task(std::move(task)), m_requestedAt(now) {
+    ResponderHistory& responder = m_task.responder;
+    if (responder.name.empty()) {
+        responder.name = m_task.expectedName;
+    }
+    if (responder.name.empty() || responder.isStable()) {
+        startFetch(now);
+    } else {
+        dial(now);
+    }
+    checkTimeouts(now);
+}
+
+void MemberFetch::dial(base::Instant now) {
+    const base::Duration timeout =
+        std::min(m_context.options.streamTimeout, timeoutsFor(m_task).connectTimeout);
+    const base::Duration left = timeout - (now - m_requestedAt);
+    const std::string& name = m_task.responder.name;
+    if (m_step == Step::VerifyingName) {
+        m_ping = std::make_unique<StreamPing>(now, m_context, m_task.address, name, left);
+    } else {
+        m_request = std::make_unique<PushPullRequest>(now, m_context, m_identities, m_task.address,
+                                                      name, left);
+    }
+}
+
+TcpRequest* MemberFetch::findRequest(io::ExchangeId id) {
+    if (m_ping && m_ping->stream() == id) {
+        return m_ping.get();
+    }
+    if (m_request && m_request->stream() == id) {
+        return m_request.get();
+    }
+    if (StreamPing* ping = m_search ? m_search->findPing(id) : nullptr) {
+        return ping;
+    }
+    return m_check ? m_check->findPing(id) : nullptr;
+}
+
+bool MemberFetch::handleAck(base::Instant now, const wire::Ack& handleAck) {
+    if (!m_check || !m_check->handleAck(now, handleAck)) {
+        return false;
+    }
+    // Whoever answers a ping is there, so the dialling was lost, and the system repeats it only
+    // after waits that double.
+    if (isWaiting() && !pendingRequest().accepted()) {
+        dial(now);
+    }
+    return true;
+}
+
+bool MemberFetch::handleSendError(const base::Endpoint& to, const io::NetworkError& error) {
+    return m_check && m_check->handleSendError(to, error);
+}
+
+void MemberFetch::expire(base::Instant now) {
+    if (m_ping) {
+        m_ping->expire(now);
+    }
+    if (m_request) {
+        m_request->expire(now);
+    }
+    if (m_search) {
+        m_search->expire(now);
+    }
+    advance(now);
+    if (m_check) {
+        m_check->expire(now);
+    }
+}
+
+MemberFetch::Updates MemberFetch::takeUpdates() {
+    Updates updates = std::exchange(m_updates, {});
+    if (m_check && (m_failure || !isWaiting())) {
+        updates.pings = m_check->takeResults();
+    }
+    return updates;
+}
+
+void MemberFetch::advance(base::Instant now) {
+    if (m_ping && m_ping->isDone()) {
+        handleNamePingDone(now);
+    }
+    if (m_request && m_request->isDone()) {
+        handleFetchDone(now);
+    }
+    if (m_search && m_search->isDone()) {
+        handleNameSearchDone();
+    }
+    if (m_search && !m_viewEmitted && now >= m_view->receivedAt + kNameSearchWait) {
+        m_viewEmitted = true;
+        m_updates.view = std::make_shared<const MemberView>(*m_view);
+    }
+    if (isWaiting()) {
+        checkTimeouts(now);
+    }
+}
+
+void MemberFetch::handleNamePingDone(base::Instant now) {
+    const std::unique_ptr<StreamPing> ping = std::move(m_ping);
+    if (const auto& refusal = ping->connectError()) {
+        return fail(now,
+                    {toFetchError(refusal->kind),
+                     base::phrase("it can not be reached: {0}", refusal->reason)},
+                    /*accepted=*/false);
+    }
+    if (ping->timedOut()) {
+        return fail(now, makeTimeoutFailure(*ping, m_context.options.streamTimeout),
+                    ping->accepted());
+    }
+    m_nameBefore = ping->rtt() ? ping->name() : std::string();
+    startFetch(now);
+}
+
+void MemberFetch::startFetch(base::Instant now) {
+    m_step = Step::Fetching;
+    m_requestedAt = now;
+    dial(now);
+}
+
+void MemberFetch::handleFetchDone(base::Instant now) {
+    const std::unique_ptr<PushPullRequest> request = std::move(m_request);
+    if (!request->view()) {
+        if (!tryOtherTransport(now, *request)) {
+            fail(now, m_firstFailure.value_or(FailureInfo{request->errorKind(), request->reason()}),
+                 request->accepted());
+        }
+        return;
+    }
+    m_task.responder.closesOnBothTransports = false;
+    m_view = std::move(request->view());
+    m_view->expectedName = nameAtAddress(*m_view, m_task.expectedName);
+    m_step = Step::Identifying;
+    startNameSearch(now);
+}
+
+/// Whoever closes without a byte may listen behind dskit's transport, or no longer: it is asked
+/// once more in the other way, and not again while it closes both.
+bool MemberFetch::tryOtherTransport(base::Instant now, const PushPullRequest& request) {
+    const bool closed = request.accepted() && request.errorKind() == FetchError::Closed;
+    if (!m_firstFailure && (!closed || m_task.responder.closesOnBothTransports)) {
+        return false;
+    }
+    m_context.knownMembers.setTcpOnly(m_task.address, !request.tcpOnly());
+    if (m_firstFailure) {
+        m_task.responder.closesOnBothTransports = true;
+        return false;
+    }
+    m_firstFailure = {request.errorKind(), request.reason()};
+    startFetch(now);
+    return true;
+}
+
+void MemberFetch::startNameSearch(base::Instant now) {
+    const ResponderHistory& responder = m_task.responder;
+    NameSearch::Params params;
+    params.address = m_task.address;
+    params.beforeIsStale = responder.isStable();
+    params.before = params.beforeIsStale ? responder.name : m_nameBefore;
+    const bool begun = responder.triedRowCount == m_view->rows.size();
+    params.names =
+        candidateNames(*m_view, params.before, begun ? responder.triedUpTo : std::string());
+    if (params.names.empty()) {
+        // All were tried; who answers there may have changed meanwhile.
+        params.names = candidateNames(*m_view, params.before, {});
+    }
+    params.singleAckSuffices = responder.isStable() || isSoleAdvertiser(*m_view, params.before);
+    m_search = std::make_unique<NameSearch>(now, m_context, std::move(params));
+}
+
+/// Nobody is left to ask for: the table is told with what is known of its observer.
+void MemberFetch::handleNameSearchDone() {
+    const std::unique_ptr<NameSearch> search = std::move(m_search);
+    MemberView& view = *m_view;
+    view.nameBefore = search->before();
+    view.nameAfter = search->after();
+    view.observer = view.nameBefore == view.nameAfter ? view.nameAfter : std::string();
+    if (search->ignoresNames()) {
+        view.observer = soleNameAtAddress(view);
+    }
+    m_task.responder.update(view, search->lastTried());
+    if (!m_viewEmitted || !view.observer.empty()) {
+        m_viewEmitted = true;
+        m_updates.view = std::make_shared<const MemberView>(std::move(view));
+    }
+    m_view.reset();
+    m_step = Step::Done;
+}
+
+const TcpRequest& MemberFetch::pendingRequest() const {
+    return m_ping ? static_cast<const TcpRequest&>(*m_ping) : *m_request;
+}
+
+base::Instant MemberFetch::lastActivity() const {
+    return std::max(m_requestedAt, pendingRequest().lastReceivedAt());
+}
+
+base::Instant MemberFetch::idleFrom() const {
+    if (isWaiting()) {
+        return lastActivity() + kIdle;
+    }
+    return m_step == Step::Done || m_viewEmitted ? base::Instant::min() : base::Instant::max();
+}
+
+void MemberFetch::checkTimeouts(base::Instant now) {
+    const Timeouts& timeouts = timeoutsFor(m_task);
+    const base::Duration silent = now - lastActivity();
+    if (!m_check && silent >= timeouts.udpPingAfter) {
+        startPresenceCheck(now);
+    }
+    if (m_check && !m_check->hasTcpPing() && pendingRequest().accepted() &&
+        silent >= timeouts.tcpPingAfter) {
+        m_check->startTcpPing(now);
+    }
+    if (!m_failure && silent >= timeouts.reportAfter) {
+        reportFailure(
+            bufferedBytes() > 0
+                ? FailureInfo{FetchError::Truncated,
+                              base::phrase("its answer stands still: not a byte within {0}",
+                                           formatTimeout(timeouts.reportAfter))}
+                : makeTimeoutFailure(pendingRequest(), timeouts.reportAfter));
+    }
+}
+
+base::Instant MemberFetch::deadline() const {
+    base::Instant due = base::Instant::max();
+    const auto consider = [&due](base::Instant when) { due = std::min(due, when); };
+    if (m_check && !m_check->isDone()) {
+        consider(*m_check->deadline());
+    }
+    if (m_search) {
+        consider(m_search->deadline());
+        consider(m_viewEmitted ? due : m_view->receivedAt + kNameSearchWait);
+    }
+    if (!isWaiting()) {
+        return due;
+    }
+    const Timeouts& timeouts = timeoutsFor(m_task);
+    const base::Instant lastActive = lastActivity();
+    consider(pendingRequest().deadline());
+    if (!m_check) {
+        consider(lastActive + timeouts.udpPingAfter);
+    } else if (!m_check->hasTcpPing() && pendingRequest().accepted()) {
+        consider(lastActive + timeouts.tcpPingAfter);
+    }
+    if (!m_failure) {
+        consider(lastActive + timeouts.reportAfter);
+    }
+    return due;
+}
+
+void MemberFetch::rearmFailureReport(base::Instant now) {
+    if (m_failure) {
+        m_failure.reset();
+        if (m_check && m_check->isDone()) {
+            m_check.reset();
+        }
+        checkTimeouts(now);
+    }
+}
+
+void MemberFetch::truncate(base::Instant now, const base::LocalizedText& reason) {
+    if (m_request) {
+        m_request->truncate(now, reason);
+        advance(now);
+    }
+}
+
+void MemberFetch::startPresenceCheck(base::Instant now) {
+    m_check = std::make_unique<PresenceCheck>(now, m_context, m_task.address, m_task.responder.name,
+                                              timeoutsFor(m_task).pings);
+}
+
+void MemberFetch::reportFailure(FailureInfo failure) {
+    if (!m_failure || m_failure->kind != failure.kind) {
+        m_updates.failure = failure;
+    }
+    m_failure = std::move(failure);
+}
+
+void MemberFetch::fail(base::Instant now, FailureInfo failure, bool accepted) {
+    m_step = Step::Done;
+    // Who is gone may return as another program.
+    bool& closesOnBothTransports = m_task.responder.closesOnBothTransports;
+    closesOnBothTransports = closesOnBothTransports && failure.kind == FetchError::Closed;
+    // Whoever uses another key than ours does not understand our pings either.
+    if (failure.kind != FetchError::KeyMismatch) {
+        if (!m_check) {
+            startPresenceCheck(now);
+        }
+        if (accepted && !m_check->hasTcpPing()) {
+            m_check->startTcpPing(now);
+        }
+    }
+    reportFailure(std::move(failure));
+}
+
+}  // namespace swimscope::poller

@@ -1,0 +1,82 @@
+#include "engine/poller/fetch/name_search.h"
+
+#include <utility>
+
+#include "engine/poller/fetch/push_pull_request.h"
+
+namespace swimscope::poller {
+
+NameSearch::NameSearch(base::Instant now, PollerContext& context, Params params)
+    : m_context(context), m_params(std::move(params)), m_end(now + context.options.streamTimeout) {
+    handlePingResult(now, /*acked=*/false);
+}
+
+StreamPing* NameSearch::findPing(io::ExchangeId id) {
+    return m_ping && m_ping->stream() == id ? m_ping.get() : nullptr;
+}
+
+void NameSearch::sendPing(base::Instant now, std::string name) {
+    m_lastTried = name;
+    m_ping = std::make_unique<StreamPing>(now, m_context, m_params.address, std::move(name),
+                                          m_context.options.pingTimeout);
+}
+
+void NameSearch::expire(base::Instant now) {
+    if (!m_ping) {
+        return;
+    }
+    m_ping->expire(now);
+    if (m_ping->isDone()) {
+        // Who has another name closes the stream; silence may be a lost packet.
+        const auto& refusal = m_ping->connectError();
+        const bool silent =
+            m_ping->timedOut() || (refusal && toFetchError(refusal->kind) == FetchError::TimedOut);
+        if (silent && !m_repeated && now < m_end) {
+            m_repeated = true;
+            return sendPing(now, m_lastTried);
+        }
+        const bool acked = m_ping->rtt().has_value();
+        const bool connectFailed = m_ping->connectError().has_value();
+        m_ignoresNames = m_ignoresNames || m_ping->ignoresNames();
+        m_ping.reset();
+        if (connectFailed) {
+            m_params.names.clear();
+        }
+        handlePingResult(now, acked);
+    }
+}
+
+void NameSearch::handlePingResult(base::Instant now, bool acked) {
+    std::string& before = m_params.before;
+    if (!m_after.empty()) {
+        // The same one was asked again.
+        if (before.empty()) {
+            before = m_after;
+        }
+        if (!acked) {
+            m_after.clear();
+        }
+    } else if (acked) {
+        handleMatch(now);
+    } else if (!m_params.names.empty() && now < m_end) {
+        std::string next = std::move(m_params.names.front());
+        m_params.names.pop_front();
+        sendPing(now, std::move(next));
+    } else if (m_params.beforeIsStale) {
+        before.clear();
+    }
+}
+
+void NameSearch::handleMatch(base::Instant now) {
+    std::string& before = m_params.before;
+    m_after = m_lastTried;
+    if (before != m_after && m_params.beforeIsStale) {
+        before.clear();
+    }
+    const bool contradicts = !before.empty() && before != m_after;
+    if (!contradicts && (before.empty() || !m_params.singleAckSuffices)) {
+        sendPing(now, m_after);
+    }
+}
+
+}  // namespace swimscope::poller

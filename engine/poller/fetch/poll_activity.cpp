@@ -1,0 +1,439 @@
+#include "engine/poller/fetch/poll_activity.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdio>
+#include <utility>
+
+#include "engine/base/seed.h"
+#include "engine/poller/limits.h"
+
+namespace swimscope::poller {
+
+namespace {
+
+/// As Sweep::idleBackoff, by the number of rounds in a row that found nothing new.
+constexpr std::array kBackoffFactors{1, 3, 6};
+
+std::string formatMilliseconds(base::Duration duration) {
+    char text[32];
+    std::snprintf(text, sizeof text, "%.1f ms", base::toMilliseconds(duration));
+    return text;
+}
+
+base::Phrase formatFetchResult(const MemberView& view) {
+    const std::string name = view.observer.empty() ? view.address.toString() : view.observer;
+    const base::Phrase listed =
+        base::plural(view.rows.size(), "{0} lists {1} member, answered in {2}",
+                     "{0} lists {1} members, answered in {2}", name, view.rows.size(),
+                     formatMilliseconds(view.elapsed()));
+    return view.partial ? base::phrase("{0}, partial: {1}", listed, view.reason) : listed;
+}
+
+}  // namespace
+
+PollProgress PollActivity::ActivePoll::progress(base::Instant now,
+                                                const KnownMembers& knownMembers) const {
+    PollProgress progress = round->progress(now);
+    progress.skipped =
+        knownMembers.skippedCount() - std::min(knownMembers.skippedCount(), outsideHostsPolled);
+    return progress;
+}
+
+bool PollActivity::handleCommand(base::Instant now, PollerCommandId id,
+                                 const PollerCommand& command) {
+    if (const auto* fetch = std::get_if<FetchMembers>(&command)) {
+        begin(id, *fetch);
+    } else if (const auto* pollCommand = std::get_if<PollCluster>(&command)) {
+        begin(now, id, *pollCommand);
+    } else if (const auto* seek = std::get_if<AddFormerMember>(&command)) {
+        m_former.add(now, seek->name, seek->address);
+        queueDownNode(seek->name, seek->address);
+        context().completeCommand(
+            id, /*ok=*/true,
+            base::phrase("{0} is looked for at {1}", seek->name, seek->address.toString()));
+    } else {
+        return false;
+    }
+    advance(now);
+    return true;
+}
+
+void PollActivity::begin(PollerCommandId id, const FetchMembers& fetch) {
+    const auto seed = base::parseSeed(fetch.address, context().options.defaultPort);
+    if (!seed) {
+        return context().completeCommand(
+            id, /*ok=*/false, base::phrase("{0}: {1}", fetch.address, seed.error().phrase()));
+    }
+    Request& request = m_requests[id];
+    request = {fetch.address, seed->name, {}, {}};
+    if (seed->ip) {
+        request.addresses.push_back({*seed->ip, seed->port});
+        return tryNextAddress(id);
+    }
+    const auto lookup = context().sender.resolve(seed->host, seed->port);
+    m_lookups.emplace(lookup, Lookup{id, fetch.address, seed->name});
+}
+
+void PollActivity::tryNextAddress(PollerCommandId id) {
+    Request& request = m_requests.at(id);
+    if (request.addresses.empty()) {
+        context().completeCommand(id, /*ok=*/false,
+                                  base::phrase("{0}: {1}", request.target, request.reason));
+        m_requests.erase(id);
+        return;
+    }
+    m_scheduler.add({{request.addresses.front(), request.name}, id});
+    request.addresses.pop_front();
+}
+
+void PollActivity::begin(base::Instant now, PollerCommandId id, const PollCluster& pollCommand) {
+    endPoll("replaced by another sweep");
+    if (pollCommand.seeds.empty()) {
+        return context().completeCommand(
+            id, /*ok=*/false, base::phrase("a sweep begins somewhere: no seed was given"));
+    }
+    m_poll.emplace(ActivePoll{});
+    m_poll->id = id;
+    m_poll->command = pollCommand;
+    m_poll->interval = pollCommand.interval;
+    context().knownMembers.setOutsideHostLimit(
+        pollCommand.anySubnet ? kMaxHosts : context().options.maxOutsideHosts);
+    startRound(now);
+}
+
+void PollActivity::stop(base::Instant now) {
+    endPoll("stopped");
+    advance(now);
+}
+
+/// Ends the sweep and whatever goes on for it; peeks that somebody requested go on.
+void PollActivity::endPoll(const std::string& reason) {
+    if (!m_poll) {
+        return;
+    }
+    std::erase_if(m_lookups, [](const auto& entry) { return !entry.second.request; });
+    m_scheduler.cancelRound();
+    const std::uint64_t rounds = m_poll->rounds - (m_poll->round ? 1 : 0);
+    context().completeCommand(
+        m_poll->id, m_poll->hadResponse,
+        base::phrase("{0} after {1}", reason, base::counted(rounds, "{0} round", "{0} rounds")));
+    m_poll.reset();
+}
+
+/// Whoever answered before comes first, so that the silent delay nobody.
+void PollActivity::startRound(base::Instant now) {
+    ActivePoll& poll = *m_poll;
+    KnownMembers& knownMembers = context().knownMembers;
+    poll.nextRound.reset();
+    poll.downNodesQueued = false;
+    poll.lastWork = now;
+    poll.outsideHostsPolled = 0;
+    poll.round = std::make_unique<PollRound>(
+        poll.id, ++poll.rounds, now, poll.interval,
+        [&knownMembers](const base::Endpoint& address) { return knownMembers.canPoll(address); });
+    for (const std::string& seed : poll.command.seeds) {
+        addSeed(seed);
+    }
+    m_former.add(now, knownMembers.takeReaped());
+    m_former.prune(now, knownMembers);
+    if (poll.rounds == 1) {
+        return;
+    }
+    for (const bool hasView : {true, false}) {
+        for (const KnownMember& member : knownMembers.all()) {
+            if (member.isLive() && knownMembers.canPoll(member) &&
+                hasView == (knownMembers.findView(member.name()) != nullptr)) {
+                poll.round->addKnown({member.address(), std::string(member.name())});
+            }
+        }
+    }
+    if (knownMembers.liveCount() == 0) {
+        // Nobody answered the last time: nobody has said that these are gone.
+        for (const auto& [name, former] : m_former.all()) {
+            if (former.wasLive) {
+                poll.round->addKnown({former.address, name});
+            }
+        }
+    }
+}
+
+void PollActivity::addSeed(const std::string& text) {
+    const auto seed = base::parseSeed(text, context().options.defaultPort);
+    if (!seed) {
+        m_poll->round->addUnusable(text, seed.error());
+    } else if (seed->ip) {
+        PollTarget target{{*seed->ip, seed->port}, seed->name};
+        if (target.name.empty()) {
+            target.name = m_scheduler.responderName(target.address);
+        }
+        if (target.name.empty()) {
+            target.name = nameAtAddress(target.address);
+        }
+        context().knownMembers.addSeedSubnet(target.address.ip);
+        m_poll->round->add(target);
+    } else {
+        ++m_poll->lookups;
+        const auto lookup = context().sender.resolve(seed->host, seed->port);
+        m_lookups.emplace(lookup, Lookup{std::nullopt, text, seed->name});
+    }
+}
+
+bool PollActivity::handleResolved(base::Instant now, io::ResolveId id,
+                                  std::span<const base::Endpoint> addresses,
+                                  const base::LocalizedText& reason) {
+    const auto found = m_lookups.find(id);
+    if (found == m_lookups.end()) {
+        return false;
+    }
+    const Lookup lookup = std::move(found->second);
+    m_lookups.erase(found);
+    const auto usable = addresses.first(std::min(addresses.size(), kMaxAddressesPerName));
+    const base::LocalizedText noAddress =
+        reason.empty() ? base::phrase("the name has no address")
+                       : base::phrase("the name has no address: {0}", reason);
+    if (lookup.request) {
+        Request& request = m_requests.at(*lookup.request);
+        request.addresses.assign(usable.begin(), usable.end());
+        request.reason = noAddress;
+        tryNextAddress(*lookup.request);
+    } else {
+        --m_poll->lookups;
+        for (const base::Endpoint& address : usable) {
+            context().knownMembers.addSeedSubnet(address.ip);
+            m_poll->round->add({address, lookup.name});
+        }
+        if (usable.empty()) {
+            m_poll->round->addUnusable(lookup.text, noAddress);
+        }
+    }
+    advance(now);
+    return true;
+}
+
+bool PollActivity::handleAck(base::Instant now, const base::Endpoint&, const wire::Ack& ack) {
+    const bool handled = m_scheduler.handleAck(now, ack);
+    if (handled) {
+        advance(now);
+    }
+    return handled;
+}
+
+bool PollActivity::handleSendError(base::Instant now, const base::Endpoint& to,
+                                   const io::NetworkError& error) {
+    const bool handled = m_scheduler.handleSendError(to, error);
+    if (handled) {
+        advance(now);
+    }
+    return handled;
+}
+
+bool PollActivity::handleOpened(base::Instant now, io::ExchangeId id) {
+    TcpRequest* request = m_scheduler.findRequest(id);
+    if (request != nullptr) {
+        request->opened(now);
+        advance(now);
+    }
+    return request != nullptr;
+}
+
+bool PollActivity::handleData(base::Instant now, io::ExchangeId id, base::BytesView bytes) {
+    TcpRequest* request = m_scheduler.findRequest(id);
+    if (request != nullptr) {
+        request->data(now, bytes);
+        m_scheduler.enforceBufferLimit(now);
+        advance(now);
+    }
+    return request != nullptr;
+}
+
+bool PollActivity::handleEnded(base::Instant now, io::ExchangeId id) {
+    TcpRequest* request = m_scheduler.findRequest(id);
+    if (request != nullptr) {
+        request->ended(now);
+        advance(now);
+    }
+    return request != nullptr;
+}
+
+bool PollActivity::onRoundFetchFailed(base::Instant now, io::ExchangeId id,
+                                      const io::NetworkError& error) {
+    TcpRequest* request = m_scheduler.findRequest(id);
+    if (request != nullptr) {
+        request->failed(now, error);
+        advance(now);
+    }
+    return request != nullptr;
+}
+
+void PollActivity::expire(base::Instant now) {
+    if (m_poll && m_poll->nextRound && *m_poll->nextRound <= now) {
+        startRound(now);
+    }
+    advance(now);
+}
+
+std::optional<base::Instant> PollActivity::deadline() const {
+    const auto due = m_scheduler.deadline();
+    if (!m_poll || !m_poll->nextRound) {
+        return due;
+    }
+    return due ? std::min(*due, *m_poll->nextRound) : *m_poll->nextRound;
+}
+
+/// Does what can be done now.
+void PollActivity::advance(base::Instant now) {
+    do {
+        m_scheduler.process(now);
+    } while (queueRoundTargets() || queueDownNodes());
+    endRoundIfComplete(now);
+}
+
+bool PollActivity::queueRoundTargets() {
+    bool any = false;
+    PollTarget target;
+    while (m_poll && m_poll->round && m_poll->round->next(target)) {
+        if (!context().knownMembers.canPoll(target.address)) {
+            m_poll->round->skip(target);
+            continue;
+        }
+        m_poll->outsideHostsPolled +=
+            context().knownMembers.isOutsideSubnets(target.address) ? 1 : 0;
+        m_scheduler.add({target, std::nullopt});
+        any = true;
+    }
+    return any;
+}
+
+/// Asks somebody who is held gone, with little patience; false when it is not to be asked.
+bool PollActivity::queueDownNode(const std::string& name, const base::Endpoint& address) {
+    const base::IpAddress ip = address.ip.unmapped();
+    const bool dialable =
+        (ip.isV4() || ip.isV6()) && !ip.isUnspecified() && (m_clusterIsLocal || !ip.isLoopback());
+    const bool answered = m_poll && m_poll->round && m_poll->round->hasResponseFrom(address);
+    if (!dialable || answered || !context().knownMembers.canPoll(address)) {
+        return false;
+    }
+    m_scheduler.add({{address, name}, std::nullopt, /*presumedDown=*/true});
+    return true;
+}
+
+/// True when there is somebody to ask.
+bool PollActivity::queueDownNodes() {
+    if (!isRoundComplete() || m_poll->downNodesQueued) {
+        return false;
+    }
+    m_poll->downNodesQueued = true;
+    if (m_scheduler.hasDownNodeFetches()) {
+        return false;
+    }
+    bool any = false;
+    for (const KnownMember& member : context().knownMembers.all()) {
+        if (context().knownMembers.canPoll(member) &&
+            (!member.isLive() ||
+             m_poll->round->wasMissed(std::string(member.name()), member.address()))) {
+            any = queueDownNode(std::string(member.name()), member.address()) || any;
+        }
+    }
+    for (const auto& [name, former] : m_former.all()) {
+        any = queueDownNode(name, former.address) || any;
+    }
+    return any;
+}
+
+bool PollActivity::isRoundComplete() const {
+    return m_poll && m_poll->round && m_poll->lookups == 0 && m_poll->round->isComplete();
+}
+
+/// A single sweep waits for whoever is held gone, since nothing else would tell.
+void PollActivity::endRoundIfComplete(base::Instant now) {
+    const bool once = m_poll && m_poll->command.interval <= base::Duration{};
+    if (!isRoundComplete() || (once && m_scheduler.hasDownNodeFetches())) {
+        return;
+    }
+    ActivePoll& poll = *m_poll;
+    PollProgress done = poll.progress(now, context().knownMembers);
+    const auto before = std::exchange(poll.membersVersion, context().knownMembers.version());
+    const bool quiet = before == poll.membersVersion && done.failed == 0;
+    const bool backOff = poll.command.idleBackoff && context().localNode.read && quiet;
+    poll.quietRounds = backOff ? std::min(poll.quietRounds + 1, kBackoffFactors.size() - 1) : 0;
+    poll.interval = kBackoffFactors[poll.quietRounds] * poll.command.interval;
+    done.interval = poll.interval;
+    done.done = true;
+    const std::unique_ptr<PollRound> round = std::move(poll.round);
+    context().emitEvent(done);
+    poll.hadResponse = poll.hadResponse || round->hasAnyResponse();
+    if (!once) {
+        // A round that took longer than the interval is followed at once, but not in its own
+        // instant. Who looked in one fixed rhythm would never see what happens in the same one.
+        const base::Duration pause =
+            poll.interval * static_cast<std::int64_t>(80 + context().random.below(41)) / 100;
+        poll.nextRound = std::max(now + std::chrono::milliseconds(1), poll.lastWork + pause);
+        context().emitEvent(
+            PollerResult{poll.id, /*final=*/false, round->hasAnyResponse(), round->summary(now)});
+        return;
+    }
+    m_scheduler.cancelRound();
+    context().completeCommand(poll.id, round->hasAnyResponse(), round->summary(now));
+    m_poll.reset();
+}
+
+std::string PollActivity::nameAtAddress(const base::Endpoint& address) const {
+    const KnownMember* member = context().knownMembers.findByAddress(address);
+    return member == nullptr ? std::string() : std::string(member->name());
+}
+
+void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Request& request,
+                                    const MemberViewRef& view) {
+    m_clusterIsLocal = m_clusterIsLocal || view->address.ip.unmapped().isLoopback();
+    context().knownMembers.addView(view);
+    context().emitEvent(FetchSucceeded{view});
+    if (request.commandId) {
+        context().completeCommand(*request.commandId, /*ok=*/true, formatFetchResult(*view));
+        m_requests.erase(*request.commandId);
+    }
+    if (m_poll && m_poll->round) {
+        m_poll->lastWork = now;
+        std::vector<FetchFailed> unusable;
+        m_poll->round->recordResponse(request.target, *view, unusable);
+        for (FetchFailed& entry : unusable) {
+            context().emitEvent(std::move(entry));
+        }
+        emitProgress(now);
+    }
+}
+
+void PollActivity::onFetchFailed(base::Instant now, const FetchScheduler::Request& request,
+                                 const MemberFetch::FailureInfo& failure) {
+    ++context().failed;
+    context().knownMembers.removeView(request.target.name);
+    context().emitEvent(FetchFailed{request.target.address, request.target.name, failure.reason,
+                                    failure.kind, request.presumedDown});
+    if (m_poll && failure.kind != FetchError::TimedOut &&
+        failure.kind != FetchError::Unresponsive) {
+        m_poll->lastWork = now;
+    }
+}
+
+void PollActivity::onRoundFetchFailed(base::Instant now, const FetchScheduler::Request& request,
+                                      const MemberFetch::FailureInfo& failure) {
+    if (m_poll && m_poll->round) {
+        m_poll->round->recordFailure(request.target, failure.reason);
+        emitProgress(now);
+    }
+}
+
+void PollActivity::onCommandFailed(base::Instant, PollerCommandId request,
+                                   const MemberFetch::FailureInfo& failure) {
+    m_requests.at(request).reason = failure.reason;
+    tryNextAddress(request);
+}
+
+/// Once for each peek that ended, the last one excepted: the end of the round says the same.
+void PollActivity::emitProgress(base::Instant now) {
+    if (!isRoundComplete()) {
+        context().emitEvent(m_poll->progress(now, context().knownMembers));
+    }
+}
+
+}  // namespace swimscope::poller

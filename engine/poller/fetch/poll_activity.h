@@ -1,0 +1,114 @@
+#pragma once
+
+#include <deque>
+#include <map>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+
+#include "engine/poller/activity.h"
+#include "engine/poller/fetch/fetch_scheduler.h"
+#include "engine/poller/fetch/former_members.h"
+#include "engine/poller/fetch/poll_round.h"
+
+namespace swimscope::poller {
+
+/// Peeks and sweeps: who is to be read, and what is told of it. In each round of a sweep everybody
+/// is asked whom somebody calls living; then, beside the rounds and with little patience, whoever
+/// is held dead, has left or is named no more, because what answers is not dead.
+class PollActivity final : public Activity, private FetchScheduler::Listener {
+public:
+    explicit PollActivity(PollerContext& context)
+        : Activity(context), m_scheduler(context, *this) {}
+
+    bool handleCommand(base::Instant now, PollerCommandId id,
+                       const PollerCommand& command) override;
+    void stop(base::Instant now) override;
+    bool handleAck(base::Instant now, const base::Endpoint& from, const wire::Ack& ack) override;
+    bool handleSendError(base::Instant now, const base::Endpoint& to,
+                         const io::NetworkError& error) override;
+    bool handleOpened(base::Instant now, io::ExchangeId id) override;
+    bool handleData(base::Instant now, io::ExchangeId id, base::BytesView bytes) override;
+    bool handleEnded(base::Instant now, io::ExchangeId id) override;
+    bool onRoundFetchFailed(base::Instant now, io::ExchangeId id,
+                            const io::NetworkError& error) override;
+    bool handleResolved(base::Instant now, io::ResolveId id,
+                        std::span<const base::Endpoint> addresses,
+                        const base::LocalizedText& reason) override;
+    void expire(base::Instant now) override;
+    std::optional<base::Instant> deadline() const override;
+
+private:
+    /// A Peek command: the addresses of one name are tried until one answers.
+    struct Request {
+        std::string target;
+        std::string name;
+        std::deque<base::Endpoint> addresses;
+        base::LocalizedText reason;
+    };
+    /// A Sweep command, from round to round.
+    struct ActivePoll {
+        PollerCommandId id = 0;
+        PollCluster command;
+        std::uint64_t rounds = 0;
+        /// Of the round that goes on; seeds that are still being looked up keep it open.
+        std::unique_ptr<PollRound> round;
+        std::size_t lookups = 0;
+        /// Of this round, outside of the seeds' networks.
+        std::size_t outsideHostsPolled = 0;
+        /// Everybody else has been asked, and whoever is held gone is next.
+        bool downNodesQueued = false;
+        /// KnownMembers::version() after the last round.
+        std::optional<std::uint64_t> membersVersion;
+        std::size_t quietRounds = 0;
+        /// Until the next round.
+        base::Duration interval{};
+        /// The last time that a round had anything to do but wait for the silent.
+        base::Instant lastWork{};
+        std::optional<base::Instant> nextRound;
+        bool hadResponse = false;
+
+        PollProgress progress(base::Instant now, const KnownMembers& knownMembers) const;
+    };
+    /// A name that is being looked up, for a request or for the round.
+    struct Lookup {
+        std::optional<PollerCommandId> request;
+        std::string text;
+        std::string name;
+    };
+
+    std::string nameAtAddress(const base::Endpoint& address) const override;
+    void onFetchSucceeded(base::Instant now, const FetchScheduler::Request& request,
+                          const MemberViewRef& view) override;
+    void onFetchFailed(base::Instant now, const FetchScheduler::Request& request,
+                       const MemberFetch::FailureInfo& failure) override;
+    void onRoundFetchFailed(base::Instant now, const FetchScheduler::Request& request,
+                            const MemberFetch::FailureInfo& failure) override;
+    void onCommandFailed(base::Instant now, PollerCommandId request,
+                         const MemberFetch::FailureInfo& failure) override;
+
+    void begin(PollerCommandId id, const FetchMembers& fetch);
+    void begin(base::Instant now, PollerCommandId id, const PollCluster& pollCommand);
+    void tryNextAddress(PollerCommandId id);
+    void endPoll(const std::string& reason);
+    void startRound(base::Instant now);
+    void addSeed(const std::string& text);
+    void advance(base::Instant now);
+    bool queueRoundTargets();
+    bool queueDownNode(const std::string& name, const base::Endpoint& address);
+    bool queueDownNodes();
+    void endRoundIfComplete(base::Instant now);
+    bool isRoundComplete() const;
+    void emitProgress(base::Instant now);
+
+    FetchScheduler m_scheduler;
+    FormerMembers m_former;
+    std::map<io::ResolveId, Lookup> m_lookups;
+    std::map<PollerCommandId, Request> m_requests;
+    std::optional<ActivePoll> m_poll;
+    /// Somebody answered at a loopback address, so the cluster is on this computer.
+    bool m_clusterIsLocal = false;
+};
+
+}  // namespace swimscope::poller

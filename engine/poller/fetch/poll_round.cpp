@@ -1,0 +1,260 @@
+#include "engine/poller/fetch/poll_round.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <utility>
+
+#include "engine/base/check.h"
+#include "engine/poller/known_members.h"
+#include "engine/poller/limits.h"
+
+namespace swimscope::poller {
+
+namespace {
+
+/// Addresses kept of one name, in case the first fails.
+constexpr std::size_t kMaxAlternateAddresses = 3;
+/// Failures spelled out in a summary.
+constexpr std::size_t kMaxListedFailures = 3;
+constexpr std::size_t kMaxConsidered = 8 * kMaxHosts;
+
+bool isUsable(const base::IpAddress& ip, const base::Endpoint& seenFrom) {
+    return (ip.isV4() || ip.isV6()) && !ip.isUnspecified() &&
+           (!ip.isLoopback() || seenFrom.ip.isLoopback());
+}
+
+/// Why an address that somebody names can not be asked; nothing when it can.
+base::Phrase unusableReason(const base::Endpoint& address, const base::Endpoint& seenFrom) {
+    const base::IpAddress ip = address.ip.unmapped();
+    if (!ip.isV4() && !ip.isV6()) {
+        return base::phrase("it advertises no address");
+    }
+    if (ip.isUnspecified()) {
+        return base::phrase("it advertises a wildcard address, which nobody can dial");
+    }
+    if (!isUsable(ip, seenFrom)) {
+        return base::phrase(
+            "it advertises a loopback address, where everybody finds nobody but itself");
+    }
+    return {};
+}
+
+std::string formatTarget(const PollTarget& target) {
+    return target.name.empty() ? target.address.toString()
+                               : target.name + " (" + target.address.toString() + ")";
+}
+
+std::string formatElapsed(base::Duration duration) {
+    char text[32];
+    const double ms = base::toMilliseconds(duration);
+    if (ms < 1000) {
+        std::snprintf(text, sizeof text, "%.1f ms", ms);
+    } else {
+        std::snprintf(text, sizeof text, "%.1f s", ms / 1000);
+    }
+    return text;
+}
+
+}  // namespace
+
+PollRound::PollRound(PollerCommandId id, std::uint64_t number, base::Instant startedAt,
+                     base::Duration interval, AddressFilter filter)
+    : m_filter(std::move(filter)), m_startedAt(startedAt) {
+    m_progress.id = id;
+    m_progress.round = number;
+    m_progress.interval = interval;
+}
+
+bool PollRound::add(PollTarget target) {
+    if (isFull() || !m_addresses.emplace(target.address, AddressState::Waiting).second) {
+        return false;
+    }
+    if (!target.name.empty()) {
+        m_names[target.name].pending = true;
+    }
+    ++m_progress.known;
+    m_waiting.push_back(std::move(target));
+    return true;
+}
+
+void PollRound::addKnown(const PollTarget& target) {
+    const auto named = m_names.find(target.name);
+    if (named == m_names.end() || !named->second.pending) {
+        add(target);
+    } else if (named->second.alternateAddresses.size() < kMaxAlternateAddresses) {
+        named->second.alternateAddresses.push_back(target.address);
+    }
+}
+
+void PollRound::addUnusable(std::string_view seed, const base::LocalizedText& reason) {
+    ++m_progress.known;
+    ++m_progress.requested;
+    ++m_progress.failed;
+    m_failures.emplace(seed, reason);
+}
+
+bool PollRound::next(PollTarget& out) {
+    if (m_waiting.empty()) {
+        return false;
+    }
+    out = std::move(m_waiting.front());
+    m_waiting.pop_front();
+    m_addresses[out.address] = AddressState::Requested;
+    ++m_progress.requested;
+    return true;
+}
+
+void PollRound::recordResponse(const PollTarget& target, const MemberView& view,
+                               std::vector<FetchFailed>& unusable) {
+    countResponse(target);
+    // Whoever answers where somebody else should be has still to be looked for at its own address.
+    if (!view.observer.empty() &&
+        (view.expectedName.empty() || view.expectedName == view.observer)) {
+        m_names[view.observer].responded = true;
+    }
+    if (!target.name.empty()) {
+        m_names[target.name].pending = false;
+    }
+    for (const ViewRow& row : view.rows) {
+        view.prefetch(row);
+        if (isFull()) {
+            break;
+        }
+        if (!isLiveState(row.state) || row.name().empty() || isFiltered(row, view) ||
+            m_considered.contains(row.identity.get())) {
+            continue;
+        }
+        if (m_considered.size() < kMaxConsidered) {
+            m_considered.emplace(row.identity.get(), row.identity);
+        }
+        consider(row, view, unusable);
+    }
+    queueAdvertisedAddress(view);
+}
+
+/// An address that nobody can dial is told even so.
+bool PollRound::isFiltered(const ViewRow& row, const MemberView& view) const {
+    const base::Endpoint address = row.identity->address();
+    return m_filter && !m_filter(address) && isUsable(address.ip, view.address);
+}
+
+void PollRound::queueAdvertisedAddress(const MemberView& view) {
+    const ViewRow* selfRow = view.find(view.observer);
+    if (selfRow && selfRow->identity->address().isSameAddress(view.address)) {
+        m_advertisedAddressReached = true;
+    } else if (selfRow && unusableReason(selfRow->identity->address(), view.address).empty()) {
+        m_advertisedTargets.push_back({selfRow->identity->address(), view.observer});
+    }
+    if (m_advertisedAddressReached) {
+        for (const PollTarget& target : std::exchange(m_advertisedTargets, {})) {
+            add(target);
+        }
+    }
+}
+
+void PollRound::countResponse(const PollTarget& target) {
+    const auto [entry, isNew] = m_addresses.emplace(target.address, AddressState::Requested);
+    if (isNew) {
+        ++m_progress.known;
+        ++m_progress.requested;
+    }
+    if (entry->second == AddressState::Failed) {
+        --m_progress.failed;
+        m_failures.erase(formatTarget(target));
+        entry->second = AddressState::Requested;
+    }
+    if (entry->second == AddressState::Requested) {
+        ++m_progress.answered;
+        entry->second = AddressState::Responded;
+    }
+}
+
+bool PollRound::wasMissed(const std::string& name, const base::Endpoint& address) const {
+    const auto known = m_names.find(name);
+    return !m_addresses.contains(address) && (known == m_names.end() || !known->second.responded);
+}
+
+bool PollRound::hasResponseFrom(const base::Endpoint& address) const {
+    const auto found = m_addresses.find(address);
+    return found != m_addresses.end() && found->second == AddressState::Responded;
+}
+
+void PollRound::consider(const ViewRow& row, const MemberView& view,
+                         std::vector<FetchFailed>& unusable) {
+    const base::Endpoint address = row.identity->address();
+    if (isFull() || m_addresses.contains(address)) {
+        return;
+    }
+    NodeProgress& known = m_names[std::string(row.name())];
+    if (known.responded) {
+        return;
+    }
+    if (const base::Phrase reason = unusableReason(address, view.address); !reason.empty()) {
+        if (!known.pending) {
+            m_addresses.emplace(address, AddressState::Unusable);
+            addUnusable(row.name(), reason);
+            unusable.push_back({address, std::string(row.name()), reason, FetchError::Skipped});
+        }
+    } else if (!known.pending) {
+        add({address, std::string(row.name())});
+    } else if (known.alternateAddresses.size() < kMaxAlternateAddresses) {
+        known.alternateAddresses.push_back(address);
+    }
+}
+
+void PollRound::recordFailure(const PollTarget& target, const base::LocalizedText& reason) {
+    AddressState& state = m_addresses[target.address];
+    if (state != AddressState::Requested) {
+        return;
+    }
+    state = AddressState::Failed;
+    ++m_progress.failed;
+    m_failures.insert_or_assign(formatTarget(target), reason);
+    const auto named = m_names.find(target.name);
+    if (target.name.empty() || named == m_names.end()) {
+        return;
+    }
+    named->second.pending = false;
+    while (!named->second.responded && !named->second.alternateAddresses.empty()) {
+        const base::Endpoint other = named->second.alternateAddresses.front();
+        named->second.alternateAddresses.erase(named->second.alternateAddresses.begin());
+        if (add({other, target.name})) {
+            return;
+        }
+    }
+}
+
+void PollRound::skip(const PollTarget& target) {
+    m_addresses[target.address] = AddressState::Unusable;
+    --m_progress.known;
+    --m_progress.requested;
+    m_names[target.name].pending = false;
+}
+
+PollProgress PollRound::progress(base::Instant now) const {
+    base::check(m_progress.answered + m_progress.failed <= m_progress.known);
+    PollProgress progress = m_progress;
+    progress.elapsed = now - m_startedAt;
+    return progress;
+}
+
+base::Phrase PollRound::summary(base::Instant now) const {
+    const base::Phrase head =
+        hasAnyResponse() ? base::phrase("{0} of {1} members answered in {2}", m_progress.answered,
+                                        m_progress.known, formatElapsed(now - m_startedAt))
+                         : base::phrase("nobody answered");
+    base::Phrase failures;
+    std::size_t listed = 0;
+    for (const auto& [name, reason] : m_failures) {
+        if (++listed > kMaxListedFailures) {
+            failures =
+                base::phrase("{0}; and {1} more", failures, m_failures.size() - kMaxListedFailures);
+            break;
+        }
+        const base::Phrase failure = base::phrase("{0}: {1}", name, reason);
+        failures = failures.empty() ? failure : base::phrase("{0}; {1}", failures, failure);
+    }
+    return failures.empty() ? head : base::phrase("{0}: {1}", head, failures);
+}
+
+}  // namespace swimscope::poller

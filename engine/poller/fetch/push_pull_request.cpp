@@ -1,0 +1,222 @@
+#include "engine/poller/fetch/push_pull_request.h"
+
+#include <algorithm>
+#include <utility>
+#include <variant>
+
+#include "engine/poller/limits.h"
+
+namespace swimscope::poller {
+
+namespace {
+
+using Progress = wire::StreamDecoder::Progress;
+
+/// Of a peer's own words in a sentence of ours.
+constexpr std::size_t kMaxQuotedLength = 160;
+
+}  // namespace
+
+FetchError toFetchError(io::Failure failure) {
+    using io::Failure;
+    switch (failure) {
+        case Failure::Refused:
+            return FetchError::Refused;
+        case Failure::Unreachable:
+            return FetchError::Unreachable;
+        case Failure::NoNetwork:
+            return FetchError::NoNetwork;
+        case Failure::Forbidden:
+            return FetchError::Forbidden;
+        case Failure::AddressUnavailable:
+            return FetchError::AddressUnavailable;
+        case Failure::TimedOut:
+            return FetchError::TimedOut;
+        case Failure::Reset:
+            return FetchError::Closed;
+        case Failure::Other:
+            break;
+    }
+    return FetchError::Other;
+}
+
+std::string formatTimeout(base::Duration waited) {
+    const auto milliseconds = std::chrono::duration_cast<std::chrono::milliseconds>(waited).count();
+    return milliseconds % 1000 == 0 ? std::to_string(milliseconds / 1000) + " s"
+                                    : std::to_string(milliseconds) + " ms";
+}
+
+PushPullRequest::PushPullRequest(base::Instant now, PollerContext& context,
+                                 IdentityCache& identities, const base::Endpoint& address,
+                                 std::string_view expected, base::Duration timeout)
+    : TcpRequest(context, address, expected, timeout),
+      m_identities(identities),
+      m_address(address),
+      m_timeout(timeout),
+      m_requestedAt(now),
+      // The driver gives up dialling by itself; this only guards against one that forgets.
+      m_deadline(now + 2 * timeout) {}
+
+void PushPullRequest::sendRequest(base::Instant now) {
+    m_timeout = context().options.streamTimeout;
+    m_deadline = now + m_timeout;
+    m_requestedAt = now;
+    m_decoder =
+        std::make_unique<wire::StreamDecoder>(context().security, wire::StreamDecoder::Role::Dialer,
+                                              wire::StreamDecoder::NodeParsing::Deferred);
+    context().sender.emptyPushPull(stream());
+}
+
+void PushPullRequest::read(base::Instant now, base::BytesView bytes) {
+    handleProgress(now, m_decoder->feed(bytes));
+}
+
+void PushPullRequest::ended(base::Instant now) {
+    if (m_decoder) {
+        handleProgress(now, m_decoder->endOfInput());
+    } else {
+        handleError(now, {io::Failure::Reset, base::phrase("closed")});
+    }
+}
+
+void PushPullRequest::handleProgress(base::Instant now, Progress progress) {
+    if (progress == Progress::NeedMore) {
+        return;
+    }
+    if (progress == Progress::Failed) {
+        return finishResponse(now, faultKind(), faultText());
+    }
+    if (const auto* err = std::get_if<wire::Err>(&m_decoder->message())) {
+        return fail(FetchError::InvalidResponse,
+                    base::phrase("it answers with an error: {0}",
+                                 base::truncateText(err->error, kMaxQuotedLength)));
+    }
+    if (!std::holds_alternative<wire::PushPull>(m_decoder->message())) {
+        return fail(FetchError::InvalidResponse,
+                    base::phrase("it answers with something else than its members"));
+    }
+    finishResponse(now, FetchError::InvalidResponse, {});
+}
+
+void PushPullRequest::handleError(base::Instant now, const io::NetworkError& error) {
+    if (!m_decoder) {
+        return fail(toFetchError(error.kind),
+                    base::phrase("it can not be reached: {0}", error.reason));
+    }
+    if (m_decoder->received() == 0) {
+        return fail(FetchError::Closed,
+                    base::phrase("it broke off before the first byte: {0}", error.reason));
+    }
+    finishResponse(now, FetchError::Truncated,
+                   base::phrase("the answer broke off: {0}", error.reason));
+}
+
+void PushPullRequest::expire(base::Instant now) {
+    if (isDone() || now < m_deadline) {
+        return;
+    }
+    if (!m_decoder) {
+        return fail(FetchError::TimedOut,
+                    base::phrase("it can not be reached: no connection within {0}",
+                                 formatTimeout(m_timeout)));
+    }
+    if (m_decoder->received() == 0) {
+        return fail(
+            FetchError::Unresponsive,
+            base::phrase("it accepts connections and is unresponsive: not a byte within {0}",
+                         formatTimeout(m_timeout)));
+    }
+    finishResponse(now, FetchError::Truncated,
+                   base::phrase("the answer was not whole within {0}", formatTimeout(m_timeout)));
+}
+
+void PushPullRequest::truncate(base::Instant now, const base::LocalizedText& reason) {
+    if (m_decoder && !isDone()) {
+        finishResponse(now, FetchError::Truncated, reason);
+    }
+}
+
+/// Takes what can be read. An answer that shows nobody is no answer.
+void PushPullRequest::finishResponse(base::Instant now, FetchError errorKind,
+                                     const base::LocalizedText& truncationReason) {
+    FetchResponse response = parseFetchResponse(m_decoder->partialPushPull(), m_identities,
+                                                context().options.defaultPort);
+    if (response.rows.empty()) {
+        return fail(errorKind,
+                    !truncationReason.empty() ? truncationReason
+                    : response.partial
+                        ? base::phrase("the answer can not be read: {0}", response.reason)
+                        : base::phrase("the answer lists nobody, not even itself"));
+    }
+    MemberView& result = m_view.emplace();
+    result.address = m_address;
+    result.rows = std::move(response.rows);
+    result.userState = std::move(response.userState);
+    result.requestedAt = m_requestedAt;
+    result.receivedAt = now;
+    result.wireBytes = m_decoder->received();
+    result.encrypted = m_decoder->keyIndex().has_value();
+    result.keyIndex = m_decoder->keyIndex().value_or(0);
+    result.compressed = m_decoder->wasCompressed();
+    result.tcpOnly = tcpOnly();
+    result.partial = response.partial || !truncationReason.empty();
+    if (result.partial) {
+        result.reason = truncationReason.empty() ? response.reason
+                        : response.reason.empty()
+                            ? truncationReason
+                            : base::phrase("{0}; {1}", truncationReason, response.reason);
+    }
+    finish();
+}
+
+void PushPullRequest::fail(FetchError errorKind, base::LocalizedText reason) {
+    m_errorKind = errorKind;
+    m_reason = std::move(reason);
+    finish();
+}
+
+/// Each fault of a stream as a sentence about whoever answered (protocol.md 2.4).
+base::Phrase PushPullRequest::faultText() const {
+    switch (m_decoder->fault()) {
+        case wire::StreamFault::Undecryptable:
+            return base::phrase("the answer is encrypted and none of our keys opens it");
+        case wire::StreamFault::NotEncrypted:
+            return base::phrase("the answer is not encrypted, and we have a key");
+        case wire::StreamFault::EncryptedWithoutKey:
+            return base::phrase("the answer is encrypted, and we have no key");
+        case wire::StreamFault::Truncated:
+            if (m_decoder->received() == 0) {
+                return base::phrase(
+                    "it closed without a word: the label is missing or wrong, it is busy, or it "
+                    "is no member");
+            }
+            return base::phrase("the answer broke off: {0}", m_decoder->reason());
+        case wire::StreamFault::TooLarge:
+        case wire::StreamFault::BadCompress:
+        case wire::StreamFault::BadMessage:
+        case wire::StreamFault::UnknownType:
+        case wire::StreamFault::BadLabel:
+            break;
+    }
+    return base::phrase("the answer can not be read: {0}", m_decoder->reason());
+}
+
+FetchError PushPullRequest::faultKind() const {
+    switch (m_decoder->fault()) {
+        case wire::StreamFault::Undecryptable:
+        case wire::StreamFault::NotEncrypted:
+        case wire::StreamFault::EncryptedWithoutKey:
+            return FetchError::KeyMismatch;
+        case wire::StreamFault::Truncated:
+            return m_decoder->received() == 0 ? FetchError::Closed : FetchError::Truncated;
+        case wire::StreamFault::TooLarge:
+        case wire::StreamFault::BadCompress:
+        case wire::StreamFault::BadMessage:
+        case wire::StreamFault::UnknownType:
+        case wire::StreamFault::BadLabel:
+            break;
+    }
+    return FetchError::InvalidResponse;
+}
+
+}  // namespace swimscope::poller

@@ -1,0 +1,52 @@
+#include "engine/poller/fetch/stream_ping.h"
+
+#include <utility>
+#include <variant>
+
+namespace swimscope::poller {
+
+StreamPing::StreamPing(base::Instant now, PollerContext& context, const base::Endpoint& address,
+                       std::string name, base::Duration timeout)
+    : TcpRequest(context, address, name, timeout),
+      m_name(std::move(name)),
+      m_seqNo(context.sender.nextSeqNo()),
+      m_deadline(now + timeout) {}
+
+void StreamPing::sendRequest(base::Instant now) {
+    m_requestedAt = now;
+    m_decoder = std::make_unique<wire::StreamDecoder>(context().security,
+                                                      wire::StreamDecoder::Role::Dialer);
+    ++context().pings;
+    context().sender.streamPing(stream(), m_seqNo, m_name);
+}
+
+void StreamPing::read(base::Instant now, base::BytesView bytes) {
+    const auto progress = m_decoder->feed(bytes);
+    if (progress == wire::StreamDecoder::Progress::NeedMore) {
+        return;
+    }
+    if (progress == wire::StreamDecoder::Progress::Done) {
+        const auto* ack = std::get_if<wire::Ack>(&m_decoder->message());
+        if (ack != nullptr && ack->seqNo == m_seqNo) {
+            m_rtt = now - m_requestedAt;
+        }
+        m_ignoresNames = std::holds_alternative<wire::PushPull>(m_decoder->message());
+    }
+    finish();
+}
+
+void StreamPing::handleError(base::Instant, const io::NetworkError& error) {
+    if (!accepted()) {
+        m_connectError = error;
+    }
+    finish();
+}
+
+void StreamPing::expire(base::Instant now) {
+    if (!isDone() && now >= m_deadline) {
+        m_timedOut = true;
+        finish();
+    }
+}
+
+}  // namespace swimscope::poller

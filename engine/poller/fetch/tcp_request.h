@@ -1,0 +1,92 @@
+#pragma once
+
+#include <string_view>
+
+#include "engine/base/address.h"
+#include "engine/base/bytes.h"
+#include "engine/base/time.h"
+#include "engine/io/exchange_id.h"
+#include "engine/io/failure.h"
+#include "engine/poller/activity.h"
+
+namespace swimscope::poller {
+
+/// One stream that a watcher dials to ask one question. Destroying it closes the stream.
+class TcpRequest {
+public:
+    /// Dials at once, and gives up dialling after `patience`. `name` is who is expected there.
+    TcpRequest(PollerContext& context, const base::Endpoint& at, std::string_view name,
+               base::Duration timeout)
+        : m_context(context),
+          m_stream(context.sender.open(at, timeout, name)),
+          m_tcpOnly(context.knownMembers.tcpOnly(at)) {}
+    virtual ~TcpRequest() { close(); }
+    TcpRequest(const TcpRequest&) = delete;
+    TcpRequest& operator=(const TcpRequest&) = delete;
+
+    io::ExchangeId stream() const { return m_stream; }
+    /// Whether somebody took the connection.
+    bool accepted() const { return m_accepted; }
+    bool isDone() const { return m_done; }
+    /// Spoken through dskit's transport.
+    bool tcpOnly() const { return m_tcpOnly; }
+    /// When the last byte came; long ago when none did.
+    base::Instant lastReceivedAt() const { return m_lastReceivedAt; }
+
+    void opened(base::Instant now) {
+        if (m_accepted || m_done) {
+            return;
+        }
+        m_accepted = true;
+        if (m_tcpOnly) {
+            m_context.sender.dskitStream(m_stream);
+        }
+        m_context.sender.label(m_stream);
+        sendRequest(now);
+    }
+    void data(base::Instant now, base::BytesView bytes) {
+        if (m_accepted && !m_done) {
+            m_lastReceivedAt = now;
+            read(now, bytes);
+        }
+    }
+    virtual void ended(base::Instant now) = 0;
+    /// The stream is gone.
+    void failed(base::Instant now, const io::NetworkError& error) {
+        m_open = false;
+        handleError(now, error);
+    }
+    virtual void expire(base::Instant now) = 0;
+    virtual base::Instant deadline() const = 0;
+
+protected:
+    /// The connection stands: says what there is to say.
+    virtual void sendRequest(base::Instant now) = 0;
+    virtual void read(base::Instant now, base::BytesView bytes) = 0;
+    virtual void handleError(base::Instant now, const io::NetworkError& error) = 0;
+
+    PollerContext& context() { return m_context; }
+    const PollerContext& context() const { return m_context; }
+    void finish() {
+        m_done = true;
+        close();
+    }
+
+private:
+    void close() {
+        if (m_open) {
+            m_open = false;
+            m_context.sender.close(m_stream);
+        }
+    }
+
+    PollerContext& m_context;
+    io::ExchangeId m_stream;
+    bool m_tcpOnly;
+    bool m_open = true;
+    bool m_accepted = false;
+    bool m_done = false;
+    base::Instant m_lastReceivedAt = base::Instant::min();
+};
+
+}  // namespace swimscope::poller

@@ -1,0 +1,210 @@
+#include "engine/poller/gossip/gossip_sampler.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/poller/limits.h"
+#include "engine/poller/probe/indirect_probe_limiter.h"
+#include "engine/wire/message_codec.h"
+
+namespace swimscope::poller {
+
+namespace {
+
+template <typename T>
+GossipReceived makeStateEvent(GossipKind kind, const T& message) {
+    GossipReceived event;
+    event.kind = kind;
+    event.node = message.node;
+    event.incarnation = message.incarnation;
+    event.from = message.from;
+    return event;
+}
+
+GossipReceived makeAliveEvent(const wire::Alive& alive) {
+    GossipReceived event;
+    event.kind = GossipKind::Alive;
+    event.node = alive.node;
+    event.incarnation = alive.incarnation;
+    event.address = {base::IpAddress::fromBytes(alive.addr).value_or(base::IpAddress{}).unmapped(),
+                     alive.port};
+    event.bytes = base::toBytes(alive.meta);
+    return event;
+}
+
+template <typename T, typename Read>
+std::optional<GossipReceived> readAs(const base::Result<T>& decoded, base::LocalizedText& reason,
+                                     Read read) {
+    if (!decoded) {
+        reason = decoded.error();
+        return std::nullopt;
+    }
+    return read(*decoded);
+}
+
+}  // namespace
+
+std::optional<GossipReceived> decodeGossip(wire::MessageType type, base::BytesView body,
+                                           base::LocalizedText& reason) {
+    wire::Scratch scratch;
+    switch (type) {
+        case wire::MessageType::Alive:
+            return readAs(wire::decodeAlive(body, scratch), reason, makeAliveEvent);
+        case wire::MessageType::Suspect:
+            return readAs(wire::decodeSuspect(body, scratch), reason,
+                          [](const wire::Suspect& message) {
+                              return makeStateEvent(GossipKind::Suspect, message);
+                          });
+        case wire::MessageType::Dead:
+            return readAs(wire::decodeDead(body, scratch), reason, [](const wire::Dead& message) {
+                return makeStateEvent(GossipKind::Dead, message);
+            });
+        case wire::MessageType::User: {
+            GossipReceived event;
+            event.kind = GossipKind::User;
+            event.bytes = base::toBytes(body);
+            return event;
+        }
+        default:
+            reason = base::phrase("no gossip message");
+            return std::nullopt;
+    }
+}
+
+bool GossipSampler::handleCommand(base::Instant now, PollerCommandId id,
+                                  const PollerCommand& command) {
+    const auto* request = std::get_if<SampleGossip>(&command);
+    if (request == nullptr) {
+        return false;
+    }
+    if (request->perSecond < 0) {
+        context().completeCommand(
+            id, /*ok=*/true,
+            m_id ? base::phrase("the tap is off") : base::phrase("there was no tap"));
+        stop(now);
+        return true;
+    }
+    if (m_id) {
+        context().completeCommand(*m_id, /*ok=*/true, base::phrase("another tap takes over"));
+    }
+    const PollerOptions& options = context().options;
+    const double requestedRate =
+        request->perSecond > 0 ? request->perSecond : options.samplesPerSecond;
+    const double rate = std::min(requestedRate, options.maxSamplesPerSecond);
+    if (rate < requestedRate) {
+        context().emitEvent(PollerResult{
+            id, /*final=*/false, /*ok=*/true,
+            base::phrase("no more than {0} pings a second are sent", static_cast<int>(rate))});
+    }
+    m_id = id;
+    m_interval = intervalForRate(rate);
+    m_next = now;
+    expire(now);
+    return true;
+}
+
+void GossipSampler::stop(base::Instant) {
+    if (m_id) {
+        context().completeCommand(*m_id, /*ok=*/true, base::phrase("stopped"));
+    }
+    m_id.reset();
+    m_sent.clear();
+    m_missed.clear();
+    m_retryQueue.clear();
+}
+
+/// Every other ping at most is out of turn.
+const KnownMember* GossipSampler::nextTarget() {
+    while (!std::exchange(m_lastWasRetry, false) && !m_retryQueue.empty()) {
+        const KnownMember* retry = context().knownMembers.find(m_retryQueue.front());
+        m_retryQueue.pop_front();
+        if (retry != nullptr && retry->isLive()) {
+            m_lastWasRetry = true;
+            return retry;
+        }
+    }
+    const KnownMember* next = context().knownMembers.nextPingable(m_last);
+    if (next != nullptr) {
+        m_last = next->name();
+    }
+    return next;
+}
+
+void GossipSampler::recordMiss(const std::string& name) {
+    if (++m_missed[name] <= kMaxSampleRetries && m_id) {
+        m_retryQueue.push_back(name);
+    }
+}
+
+void GossipSampler::pingNext(base::Instant now) {
+    const KnownMember* next = nextTarget();
+    if (next == nullptr) {
+        return;
+    }
+    const std::uint32_t seqNo = context().sender.nextSeqNo();
+    if (m_sent.add(seqNo, now + context().options.pingTimeout,
+                   {std::string(next->name()), next->address(), now})) {
+        ++context().pings;
+        context().sender.ping(next->address(), seqNo, next->name());
+    }
+}
+
+bool GossipSampler::handleAck(base::Instant now, const base::Endpoint&, const wire::Ack& ack) {
+    auto sent = m_sent.take(ack.seqNo);
+    if (!sent) {
+        return false;
+    }
+    m_missed.erase(sent->name);
+    const base::Duration rtt = now - sent->time;
+    context().emitEvent(PingCompleted{std::move(sent->name), sent->to, rtt,
+                                      base::toBytes(ack.payload.value_or(base::BytesView{}))});
+    return true;
+}
+
+bool GossipSampler::handleGossip(base::Instant, const base::Endpoint& from, wire::MessageType type,
+                                 base::BytesView body) {
+    if (!m_id) {
+        return false;
+    }
+    ++context().gossip;
+    base::LocalizedText reason;
+    auto event = decodeGossip(type, body, reason);
+    if (!event) {
+        ++context().rejected;
+        context().emitEvent(
+            InputRejected{from, base::phrase("a gossip message can not be read: {0}", reason)});
+        return true;
+    }
+    if (const KnownMember* member = context().knownMembers.findByAddress(from)) {
+        event->sender = member->name();
+    }
+    event->senderAddress = from;
+    m_deduplicator.record(*event);
+    context().emitEvent(std::move(*event));
+    return true;
+}
+
+void GossipSampler::expire(base::Instant now) {
+    while (auto lost = m_sent.takeDue(now)) {
+        recordMiss(lost->name);
+        context().emitEvent(PingCompleted{std::move(lost->name), lost->to, std::nullopt, {}});
+    }
+    if (m_id && now >= m_next) {
+        pingNext(now);
+        // What was slept through is not caught up.
+        m_next = std::max(m_next + m_interval, now);
+        if (m_next == now) {
+            m_next = now + m_interval;
+        }
+    }
+}
+
+std::optional<base::Instant> GossipSampler::deadline() const {
+    const auto lost = m_sent.deadline();
+    if (!m_id) {
+        return lost;
+    }
+    return lost ? std::min(*lost, m_next) : m_next;
+}
+
+}  // namespace swimscope::poller

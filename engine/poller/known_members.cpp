@@ -1,0 +1,273 @@
+#include "engine/poller/known_members.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/memory.h"
+#include "engine/poller/limits.h"
+
+namespace swimscope::poller {
+
+namespace {
+
+/// Begins the key of a view whose observer is not known; no name that a person gives begins so.
+const std::string kNameless("\0", 1);
+
+bool isNameLess(const KnownMember& member, std::string_view name) {
+    return member.name() < name;
+}
+
+/// As std::lower_bound, for a row that mostly is one of the next two.
+template <typename Iterator>
+Iterator seek(Iterator from, Iterator end, const ViewRow& row) {
+    for (Iterator near = from; near != end && near - from < 2; ++near) {
+        if (near->identity == row.identity) {
+            return near;
+        }
+    }
+    return std::lower_bound(from, end, row.name(), isNameLess);
+}
+
+constexpr std::uint8_t kNetworkBits = 24;
+/// As many hosts as for IPv4: a /64 holds more than anybody could ask.
+constexpr std::uint8_t kNetworkBitsV6 = 120;
+constexpr std::size_t kMaxNetworks = 256;
+
+bool inNetworks(const std::vector<base::Cidr>& networks, const base::IpAddress& ip) {
+    return std::any_of(networks.begin(), networks.end(),
+                       [&ip](const base::Cidr& network) { return network.contains(ip); });
+}
+
+}  // namespace
+
+void KnownMembers::addView(const MemberViewRef& view) {
+    const std::string nameless = kNameless + view->address.toString();
+    if (view->observer.empty()) {
+        replace(nameless, view);
+    } else {
+        replace(view->observer, view);
+        drop(nameless);
+    }
+    removeUnlisted();
+}
+
+void KnownMembers::removeView(std::string_view observer) {
+    drop(observer);
+    removeUnlisted();
+}
+
+void KnownMembers::replace(const std::string& key, const MemberViewRef& view) {
+    const auto known = m_views.find(key);
+    if (known == m_views.end() && m_views.size() >= kMaxHosts) {
+        return;
+    }
+    const StoredView previous = known == m_views.end() ? StoredView{} : known->second;
+    const bool canAddMore = !previous.complete && m_all.size() < kMaxHosts;
+    // Most answers of a quiet cluster are those of the round before.
+    if (previous.view && !canAddMore && previous.view->rows == view->rows) {
+        known->second.view = view;
+        return;
+    }
+    // Whom there was no room for was not counted: it may come in once that view is gone.
+    if (!previous.complete) {
+        updateCounts(*previous.view, /*added=*/false);
+    }
+    const bool complete = mergeMembers(*view);
+    updateCounts(*view, /*added=*/true);
+    if (previous.view && previous.complete) {
+        updateCounts(*previous.view, /*added=*/false);
+    }
+    m_views.insert_or_assign(key, StoredView{view, complete});
+}
+
+void KnownMembers::drop(std::string_view key) {
+    const auto known = m_views.find(key);
+    if (known != m_views.end()) {
+        updateCounts(*known->second.view, /*added=*/false);
+        m_views.erase(known);
+    }
+}
+
+void KnownMembers::removeUnlisted() {
+    if (m_hasUnlisted) {
+        m_hasUnlisted = false;
+        std::erase_if(m_all, [this](const KnownMember& member) {
+            if (member.listedCount == 0 && m_reaped.size() < kMaxFormer) {
+                m_reaped.push_back(member);
+            }
+            return member.listedCount == 0;
+        });
+        ++m_version;
+    }
+    countOutsideHosts();
+}
+
+void KnownMembers::addSeedSubnet(const base::IpAddress& seed) {
+    const base::IpAddress ip = seed.unmapped();
+    if (!inNetworks(m_networks, ip) && m_networks.size() < kMaxNetworks) {
+        m_networks.push_back({ip, ip.isV4() ? kNetworkBits : kNetworkBitsV6});
+        for (KnownMember& member : m_all) {
+            member.outsideSubnets = isOutsideSubnets(member.address());
+        }
+        m_outsideCountVersion.reset();
+        countOutsideHosts();
+    }
+}
+
+void KnownMembers::countOutsideHosts() {
+    if (std::exchange(m_outsideCountVersion, m_version) == m_version) {
+        return;
+    }
+    m_outsideCount = 0;
+    m_liveOutsideCount = 0;
+    for (const KnownMember& member : m_all) {
+        m_outsideCount += member.outsideSubnets ? 1 : 0;
+        m_liveOutsideCount += member.outsideSubnets && member.isLive() ? 1 : 0;
+    }
+}
+
+bool KnownMembers::isOutsideSubnets(const base::Endpoint& address) const {
+    return !inNetworks(m_networks, address.ip);
+}
+
+bool KnownMembers::canPoll(const base::Endpoint& address) const {
+    return m_outsideCount <= m_maxOutsideHosts || !isOutsideSubnets(address);
+}
+
+void KnownMembers::setTcpOnly(const base::Endpoint& address, bool only) {
+    if (!only) {
+        m_tcpOnly.erase(address);
+    } else if (m_tcpOnly.size() < kMaxHosts) {
+        m_tcpOnly.insert(address);
+    }
+}
+
+/// Takes in the names that are new and the addresses that changed. Both lists are in order of name,
+/// so one walk over the two does it. False when there was no room for some.
+bool KnownMembers::mergeMembers(const MemberView& view) {
+    bool complete = true;
+    std::vector<KnownMember> newMembers;
+    if (view.rows.size() > 2 * m_all.size() && m_all.size() < kMaxHosts) {
+        base::reserveToFill(newMembers, std::min(view.rows.size() + m_all.size(), kMaxHosts));
+    }
+    auto next = m_all.begin();
+    for (const ViewRow& row : view.rows) {
+        view.prefetch(row);
+        if (row.name().empty()) {
+            continue;
+        }
+        next = seek(next, m_all.end(), row);
+        if (next == m_all.end() && m_all.size() + newMembers.size() >= kMaxHosts) {
+            complete = false;
+            break;
+        }
+        base::Endpoint address = row.identity->address();
+        address.port = address.port == 0 ? m_defaultPort : address.port;
+        if (view.tcpOnly) {
+            setTcpOnly(address, /*only=*/true);
+        }
+        if (next == m_all.end() || next->name() != row.name()) {
+            if (m_all.size() + newMembers.size() < kMaxHosts) {
+                newMembers.push_back(KnownMember{row.identity, row.incarnation, 0, 0, false,
+                                                 isOutsideSubnets(address), address.port});
+            } else {
+                complete = false;
+            }
+        } else if (row.incarnation >= next->incarnation) {
+            if (next->identity != row.identity && next->address() != address) {
+                ++m_version;
+                next->outsideSubnets = isOutsideSubnets(address);
+            }
+            next->identity = row.identity;
+            next->port = address.port;
+            next->incarnation = row.incarnation;
+        }
+    }
+    if (newMembers.empty()) {
+        return complete;
+    }
+    ++m_version;
+    if (newMembers.capacity() >= m_all.size() + newMembers.size()) {
+        // Thousands at once stay where they are.
+        m_all.swap(newMembers);
+    }
+    const auto middle = static_cast<std::ptrdiff_t>(m_all.size());
+    m_all.insert(m_all.end(), std::make_move_iterator(newMembers.begin()),
+                 std::make_move_iterator(newMembers.end()));
+    std::inplace_merge(
+        m_all.begin(), m_all.begin() + middle, m_all.end(),
+        [](const KnownMember& a, const KnownMember& b) { return a.name() < b.name(); });
+    return complete;
+}
+
+/// A name that was one too many when its view came was not counted then, so counts stop at zero.
+void KnownMembers::updateCounts(const MemberView& view, bool added) {
+    auto next = m_all.begin();
+    for (const ViewRow& row : view.rows) {
+        next = seek(next, m_all.end(), row);
+        if (next == m_all.end()) {
+            break;
+        }
+        if (next->identity != row.identity && next->name() != row.name()) {
+            continue;
+        }
+        next->wasLive = isLiveState(row.state);
+        const bool isLive = next->wasLive && (added || next->isLive());
+        if (!added && next->listedCount == 0) {
+            continue;
+        }
+        next->listedCount += added ? 1 : static_cast<std::uint32_t>(-1);
+        m_hasUnlisted = m_hasUnlisted || next->listedCount == 0;
+        if (!isLive) {
+            continue;
+        }
+        const bool wasLive = next->isLive();
+        next->liveCount += added ? 1 : static_cast<std::uint32_t>(-1);
+        if (wasLive != next->isLive()) {
+            m_liveCount += added ? 1 : static_cast<std::size_t>(-1);
+            ++m_version;
+        }
+    }
+}
+
+const KnownMember* KnownMembers::find(std::string_view name) const {
+    const auto found = std::lower_bound(m_all.begin(), m_all.end(), name, isNameLess);
+    return found != m_all.end() && found->name() == name ? &*found : nullptr;
+}
+
+const KnownMember* KnownMembers::findByAddress(const base::Endpoint& address) const {
+    const KnownMember* found = nullptr;
+    for (const KnownMember& member : m_all) {
+        if (!member.address().isSameAddress(address)) {
+            continue;
+        }
+        if (member.isLive()) {
+            return &member;
+        }
+        found = found == nullptr ? &member : found;
+    }
+    return found;
+}
+
+const KnownMember* KnownMembers::nextPingable(std::string_view name) const {
+    if (m_liveCount == 0) {
+        return nullptr;
+    }
+    const auto start = std::upper_bound(
+        m_all.begin(), m_all.end(), name,
+        [](std::string_view target, const KnownMember& member) { return target < member.name(); });
+    const auto target = [this](const KnownMember& member) { return canPing(member); };
+    const auto behind = std::find_if(start, m_all.end(), target);
+    if (behind != m_all.end()) {
+        return &*behind;
+    }
+    const auto found = std::find_if(m_all.begin(), start, target);
+    return found == start ? nullptr : &*found;
+}
+
+MemberViewRef KnownMembers::findView(std::string_view observer) const {
+    const auto found = m_views.find(observer);
+    return found == m_views.end() ? nullptr : found->second.view;
+}
+
+}  // namespace swimscope::poller

@@ -1,0 +1,212 @@
+#include "engine/poller/poller.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/poller/doctor/endpoint_checker.h"
+#include "engine/poller/fetch/poll_activity.h"
+#include "engine/poller/gossip/app_query_activity.h"
+#include "engine/poller/gossip/gossip_sampler.h"
+#include "engine/poller/poller_impl.h"
+#include "engine/poller/probe/connectivity_activity.h"
+#include "engine/poller/probe/reverse_probe_activity.h"
+
+namespace swimscope::poller {
+
+void Poller::Impl::createActivities() {
+    activities.push_back(std::make_unique<PollActivity>(context));
+    activities.push_back(std::make_unique<EndpointChecker>(context));
+    activities.push_back(std::make_unique<AppQueryActivity>(context));
+    activities.push_back(std::make_unique<GossipSampler>(context));
+    activities.push_back(std::make_unique<ConnectivityActivity>(context));
+    activities.push_back(std::make_unique<ReverseProbeActivity>(context));
+}
+
+void Poller::Impl::command(base::Instant at, PollerCommandId id, PollerCommand command) {
+    now = at;
+    if (std::holds_alternative<StopPolling>(command)) {
+        for (const auto& activity : activities) {
+            activity->stop(at);
+        }
+        context.completeCommand(id, /*ok=*/true, base::phrase("stopped"));
+        return;
+    }
+    if (!dispatch([&](Activity& activity) { return activity.handleCommand(at, id, command); })) {
+        context.completeCommand(id, /*ok=*/false, base::phrase("this watcher can not do that"));
+    }
+}
+
+void Poller::Impl::datagram(base::Instant at, const base::Endpoint& from, base::BytesView bytes) {
+    now = at;
+    sender = from;
+    bytesReceived += bytes.size();
+    decoder.decode(bytes, context.security, *this);
+}
+
+void Poller::Impl::message(wire::MessageType type, base::BytesView body) {
+    using wire::MessageType;
+    scratch.clear();
+    // What nobody waits for is late or somebody else's, and no fault of its sender.
+    const auto pass = [&](const auto& decoded, auto offerTo) {
+        if (!decoded) {
+            reject(base::phrase(
+                "a {0} message can not be read: {1}",
+                std::string_view(wire::messageTypeName(static_cast<std::uint8_t>(type))),
+                decoded.error().phrase()));
+            return;
+        }
+        dispatch([&](Activity& activity) { return offerTo(activity, *decoded); });
+    };
+    switch (type) {
+        case MessageType::Ack:
+            return pass(wire::decodeAck(body, scratch), [&](Activity& activity, const auto& ack) {
+                return activity.handleAck(now, sender, ack);
+            });
+        case MessageType::Nack:
+            return pass(wire::decodeNack(body, scratch), [&](Activity& activity, const auto& nack) {
+                return activity.handleNack(now, sender, nack);
+            });
+        case MessageType::Ping:
+            return pass(wire::decodePing(body, scratch), [&](Activity& activity, const auto& ping) {
+                return activity.handlePing(now, sender, ping);
+            });
+        case MessageType::Alive:
+        case MessageType::Suspect:
+        case MessageType::Dead:
+        case MessageType::User:
+            if (captureGossip) {
+                gossip.push_back({sender, type, base::toBytes(body)});
+            }
+            dispatch(
+                [&](Activity& activity) { return activity.handleGossip(now, sender, type, body); });
+            return;
+        default:
+            return;
+    }
+}
+
+void Poller::Impl::fault(wire::PacketFault fault, const base::LocalizedText& reason,
+                         base::BytesView) {
+    const std::string name = wire::packetFaultName(fault);
+    reject(reason.empty() ? base::phrase("a datagram can not be read ({0})", name)
+                          : base::phrase("a datagram can not be read ({0}): {1}", name, reason));
+}
+
+void Poller::Impl::reject(base::LocalizedText reason) {
+    ++context.rejected;
+    context.emitEvent(InputRejected{sender, std::move(reason)});
+}
+
+Poller::Poller(PollerOptions options, wire::Security security, std::uint64_t seed)
+    : m_impl(std::make_unique<Impl>(options, std::move(security), seed)) {}
+
+Poller::~Poller() = default;
+
+void Poller::command(base::Instant now, PollerCommandId id, PollerCommand command) {
+    m_impl->command(now, id, std::move(command));
+}
+
+void Poller::setSecurity(wire::Security security) {
+    m_impl->context.security = std::move(security);
+}
+
+void Poller::setSelf(const base::Endpoint& self, std::optional<base::Endpoint> other) {
+    m_impl->context.options.self = self;
+    m_impl->context.options.otherSelf = other;
+}
+
+void Poller::setLocalNode(const base::Endpoint& address,
+                          std::function<MemberViewRef(base::Instant)> read) {
+    m_impl->context.localNode = {address, std::move(read)};
+}
+
+void Poller::takeEvents(std::vector<PollerEvent>& out) {
+    out.clear();
+    out.swap(m_impl->context.events);
+}
+
+void Poller::setGossipCapture(bool enabled) {
+    m_impl->captureGossip = enabled;
+    m_impl->gossip.clear();
+}
+
+void Poller::takeGossip(std::vector<GossipMessage>& out) {
+    out.clear();
+    out.swap(m_impl->gossip);
+}
+
+Poller::Counters Poller::counters() const {
+    const PollerContext& context = m_impl->context;
+    Counters counters;
+    counters.fetches = context.fetches;
+    counters.failed = context.failed;
+    counters.pings = context.pings;
+    counters.indirectProbes = context.indirectProbes;
+    counters.gossip = context.gossip;
+    counters.datagramsSent = context.sender.datagrams();
+    counters.bytesSent = context.sender.bytes();
+    counters.bytesReceived = m_impl->bytesReceived;
+    counters.rejected = context.rejected;
+    return counters;
+}
+
+void Poller::datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) {
+    m_impl->datagram(now, from, bytes);
+}
+
+void Poller::datagramFailed(base::Instant now, const base::Endpoint& to,
+                            const io::NetworkError& error) {
+    m_impl->dispatch([&](Activity& activity) { return activity.handleSendError(now, to, error); });
+}
+
+void Poller::streamOpened(base::Instant now, io::ExchangeId id) {
+    m_impl->dispatch([&](Activity& activity) { return activity.handleOpened(now, id); });
+}
+
+void Poller::streamAccepted(base::Instant, io::ExchangeId id, const base::Endpoint&) {
+    m_impl->context.sender.close(id);
+}
+
+void Poller::streamData(base::Instant now, io::ExchangeId id, base::BytesView bytes) {
+    m_impl->bytesReceived += bytes.size();
+    m_impl->dispatch([&](Activity& activity) { return activity.handleData(now, id, bytes); });
+}
+
+void Poller::streamEnded(base::Instant now, io::ExchangeId id) {
+    m_impl->dispatch([&](Activity& activity) { return activity.handleEnded(now, id); });
+}
+
+void Poller::streamFailed(base::Instant now, io::ExchangeId id, const io::NetworkError& error) {
+    m_impl->dispatch(
+        [&](Activity& activity) { return activity.onRoundFetchFailed(now, id, error); });
+}
+
+void Poller::resolved(base::Instant now, io::ResolveId id,
+                      std::span<const base::Endpoint> addresses,
+                      const base::LocalizedText& reason) {
+    m_impl->dispatch(
+        [&](Activity& activity) { return activity.handleResolved(now, id, addresses, reason); });
+}
+
+void Poller::expire(base::Instant now) {
+    for (const auto& activity : m_impl->activities) {
+        activity->expire(now);
+    }
+}
+
+std::optional<base::Instant> Poller::deadline() const {
+    std::optional<base::Instant> first;
+    for (const auto& activity : m_impl->activities) {
+        const auto due = activity->deadline();
+        if (due && (!first || *due < *first)) {
+            first = due;
+        }
+    }
+    return first;
+}
+
+void Poller::takeActions(std::vector<io::Action>& out) {
+    m_impl->context.sender.takeActions(out);
+}
+
+}  // namespace swimscope::poller

@@ -1,0 +1,51 @@
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "engine/poller/activity.h"
+#include "engine/poller/poller.h"
+#include "engine/wire/packet_codec.h"
+
+namespace swimscope::poller {
+
+/// Routes inputs to activities, and nothing else. A further activity is one more line in
+/// createActivities().
+struct Poller::Impl final : wire::PacketSink {
+    Impl(PollerOptions options, wire::Security security, std::uint64_t seed)
+        : context(options, std::move(security), seed) {
+        createActivities();
+    }
+
+    // poller.cpp
+    void createActivities();
+    void command(base::Instant at, PollerCommandId id, PollerCommand command);
+    void datagram(base::Instant at, const base::Endpoint& from, base::BytesView bytes);
+    void message(wire::MessageType type, base::BytesView body) override;
+    void fault(wire::PacketFault fault, const base::LocalizedText& reason,
+               base::BytesView bytes) override;
+    void reject(base::LocalizedText reason);
+
+    template <typename Handler>
+    bool dispatch(Handler handler) {
+        for (const auto& activity : activities) {
+            if (handler(*activity)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    PollerContext context;
+    std::vector<std::unique_ptr<Activity>> activities;
+    wire::PacketDecoder decoder;
+    wire::Scratch scratch;
+    std::uint64_t bytesReceived = 0;
+    bool captureGossip = false;
+    std::vector<GossipMessage> gossip;
+    /// The datagram in hand.
+    base::Instant now{};
+    base::Endpoint sender;
+};
+
+}  // namespace swimscope::poller

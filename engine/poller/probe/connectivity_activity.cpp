@@ -1,0 +1,403 @@
+#include "engine/poller/probe/connectivity_activity.h"
+
+#include <algorithm>
+
+#include "engine/poller/limits.h"
+
+namespace swimscope::poller {
+
+namespace {
+
+/// Longer than the longest probe timeout that is usual: 3 s, of memberlist's WAN profile.
+constexpr base::Duration kReplyTimeout = std::chrono::seconds(5);
+constexpr unsigned kAttempts = 2;
+/// Between two looks whether anybody is known by now.
+constexpr base::Duration kMemberRecheckInterval = std::chrono::seconds(1);
+/// Tasks that wait for their own helper while others go on.
+constexpr std::size_t kMaxDeferredTasks = 256;
+constexpr const char* kToken = "swimscope-link-";
+
+std::optional<base::Instant> earlier(std::optional<base::Instant> a,
+                                     std::optional<base::Instant> b) {
+    if (!a || !b) {
+        return a ? a : b;
+    }
+    return std::min(*a, *b);
+}
+
+}  // namespace
+
+bool ConnectivityActivity::handleCommand(base::Instant now, PollerCommandId id,
+                                         const PollerCommand& command) {
+    const auto* sendProbe = std::get_if<MeasureConnectivity>(&command);
+    if (sendProbe == nullptr) {
+        return false;
+    }
+    if (m_id) {
+        stop(now);
+    }
+    if (context().knownMembers.nextPingable("") == nullptr &&
+        context().knownMembers.liveCount() > 1) {
+        context().completeCommand(
+            id, /*ok=*/false,
+            base::phrase("links are measured by datagrams, and this cluster takes none"));
+        return true;
+    }
+    if (sendProbe->interval <= base::Duration::zero() && context().knownMembers.liveCount() < 2) {
+        context().completeCommand(
+            id, /*ok=*/false,
+            base::phrase("fewer than two living members are known: peek or sweep first"));
+        return true;
+    }
+    m_id = id;
+    m_interval = sendProbe->interval;
+    m_nodeNames = sendProbe->nodeNames;
+    beginRound(now);
+    return true;
+}
+
+void ConnectivityActivity::stop(base::Instant) {
+    if (m_id) {
+        context().completeCommand(*m_id, /*ok=*/true, base::phrase("stopped"));
+    }
+    m_id.reset();
+    m_phase = Phase::Idle;
+    m_members.clear();
+    m_pending.clear();
+    m_tasks.clear();
+}
+
+void ConnectivityActivity::beginRound(base::Instant now) {
+    m_members.collect(now, m_nodeNames);
+    m_failed.clear();
+    m_planned.clear();
+    m_tasks.clear();
+    m_counts = {};
+    m_round = LinkRound(m_members.size());
+    if (m_members.size() < 2) {
+        m_phase = Phase::Waiting;
+        m_nextRound = now + kMemberRecheckInterval;
+        return;
+    }
+    context().emitEvent(
+        PollerResult{*m_id, /*final=*/false, /*ok=*/true,
+                     base::phrase("{0} members, {1} pairs", m_members.size(), m_round.pairs())});
+    m_phase = Phase::Baseline;
+    advance(now);
+}
+
+void ConnectivityActivity::endRound(base::Instant now) {
+    base::Phrase text =
+        base::phrase("{0} pairs reach each other, {1} do not, {2} helpers' answers are missing",
+                     m_counts.reachable, m_counts.unreachable, m_counts.unresponsive);
+    if (m_counts.skipped > 0) {
+        text = base::phrase("{0}, {1} pairs were gone before their turn", text, m_counts.skipped);
+    }
+    reportResult(now, /*ok=*/true, std::move(text));
+}
+
+void ConnectivityActivity::reportResult(base::Instant now, bool ok, base::Phrase text) {
+    if (m_interval <= base::Duration::zero()) {
+        context().completeCommand(*m_id, ok, std::move(text));
+        m_id.reset();
+        m_phase = Phase::Idle;
+        return;
+    }
+    context().emitEvent(PollerResult{*m_id, /*final=*/false, ok, std::move(text)});
+    m_phase = Phase::Waiting;
+    m_nextRound = now + m_interval;
+}
+
+/// Does what may be done now, through as many parts of the round as are over.
+void ConnectivityActivity::advance(base::Instant now) {
+    if (m_phase == Phase::Waiting && now >= m_nextRound) {
+        beginRound(now);
+        return;
+    }
+    if (m_phase == Phase::Baseline) {
+        m_members.expire(now);
+        if (m_members.isDone() && !m_members.hasAnyAck()) {
+            return reportResult(
+                now, /*ok=*/false,
+                base::phrase("no member answers a ping of ours, so no link can be measured: UDP "
+                             "is closed between this computer and the cluster"));
+        }
+        if (m_members.isDone()) {
+            m_phase = Phase::Probing;
+        }
+    }
+    if (m_phase == Phase::Probing) {
+        sendReadyProbes(now);
+        if (m_tasks.empty() && m_pending.empty() && !m_round.next()) {
+            planRemainingDirections();
+            m_phase = Phase::OneWayTests;
+        }
+    }
+    if (m_phase == Phase::OneWayTests) {
+        sendReadyProbes(now);
+        if (m_tasks.empty() && m_pending.empty()) {
+            endRound(now);
+        }
+    }
+}
+
+std::optional<LinkTask> ConnectivityActivity::takeReady(base::Instant now) {
+    if (context().probeLimiter.globalReadyAt() > now) {
+        return std::nullopt;
+    }
+    const auto ready = [&](const LinkTask& task) {
+        return context().probeLimiter.readyAt(now, m_members[task.helper()].address) <= now;
+    };
+    const auto found = std::find_if(m_tasks.begin(), m_tasks.end(), ready);
+    if (found != m_tasks.end()) {
+        const LinkTask task = *found;
+        m_tasks.erase(found);
+        return task;
+    }
+    while (const auto next = m_phase == Phase::Probing ? m_round.next() : std::nullopt) {
+        if (!m_members.isLive(next->from) || !m_members.isLive(next->to)) {
+            ++m_counts.skipped;
+            m_round.advance();
+            continue;
+        }
+        if (ready(*next)) {
+            m_round.advance();
+            return next;
+        }
+        // A helper that was asked for something else must not hold up all the others.
+        if (m_tasks.size() >= kMaxDeferredTasks) {
+            return std::nullopt;
+        }
+        m_tasks.push_back(*next);
+        m_round.advance();
+    }
+    return std::nullopt;
+}
+
+std::optional<base::Instant> ConnectivityActivity::readyAt(base::Instant now) const {
+    std::optional<base::Instant> first;
+    const auto consider = [&](std::size_t helper) {
+        first = earlier(first, context().probeLimiter.readyAt(now, m_members[helper].address));
+    };
+    for (const LinkTask& task : m_tasks) {
+        consider(task.helper());
+        // It gets no earlier, and this is asked after every event.
+        if (first <= context().probeLimiter.globalReadyAt()) {
+            return first;
+        }
+    }
+    if (const auto next = m_phase == Phase::Probing ? m_round.next() : std::nullopt) {
+        consider(next->helper());
+    }
+    return first;
+}
+
+void ConnectivityActivity::sendReadyProbes(base::Instant now) {
+    while (m_pending.size() < kMaxWaiting) {
+        const auto task = takeReady(now);
+        if (!task) {
+            return;
+        }
+        if (task->oneWay) {
+            sendOneWayProbe(now, *task);
+        } else {
+            sendProbe(now, *task);
+        }
+    }
+}
+
+void ConnectivityActivity::sendProbe(base::Instant now, const LinkTask& task) {
+    const LinkMembers::Member& helper = m_members[task.from];
+    const LinkMembers::Member& target = m_members[task.to];
+    const std::uint32_t seqNo = context().sender.nextSeqNo();
+    m_pending.add(seqNo, now + kReplyTimeout, {task, now, {}, false});
+    ++context().indirectProbes;
+    context().probeLimiter.recordRequest(now, helper.address);
+    context().sender.indirectPing(helper.address, seqNo, target.address, target.name);
+}
+
+void ConnectivityActivity::planDirections(std::size_t a, std::size_t b) {
+    const bool bothReachable = m_members[a].rtt && m_members[b].rtt;
+    if (!context().options.self || !bothReachable || m_planned.size() >= kMaxDirections ||
+        !m_planned.insert(std::minmax(a, b)).second) {
+        return;
+    }
+    m_tasks.push_back({a, b, 1, /*oneWay=*/true});
+    m_tasks.push_back({b, a, 1, /*oneWay=*/true});
+}
+
+/// Of those of whom only one does not reach the other.
+void ConnectivityActivity::planRemainingDirections() {
+    for (const auto& [pair, link] : m_failed) {
+        planDirections(pair.first, pair.second);
+    }
+}
+
+void ConnectivityActivity::sendOneWayProbe(base::Instant now, const LinkTask& task) {
+    const LinkMembers::Member& helper = m_members[task.to];
+    const std::uint32_t seqNo = context().sender.nextSeqNo();
+    std::string token = kToken + std::to_string(seqNo);
+    ++context().indirectProbes;
+    context().probeLimiter.recordRequest(now, helper.address);
+    context().sender.indirectPing(helper.address, seqNo, context().options.selfFor(helper.address),
+                                  token);
+    m_pending.add(seqNo, now + kReplyTimeout, {task, now, std::move(token), false});
+}
+
+bool ConnectivityActivity::handlePing(base::Instant, const base::Endpoint&,
+                                      const wire::Ping& ping) {
+    const std::string_view prefix = kToken;
+    if (ping.node.substr(0, prefix.size()) != prefix) {
+        return false;
+    }
+    std::uint32_t seqNo = 0;
+    for (const char digit : ping.node.substr(prefix.size())) {
+        seqNo = seqNo * 10 + static_cast<std::uint32_t>(digit - '0');
+    }
+    PendingProbe* probe = m_pending.find(seqNo);
+    if (probe == nullptr || probe->token != ping.node || probe->pingReceived) {
+        return true;
+    }
+    probe->pingReceived = true;
+    const LinkMembers::Member& from = m_members[probe->task.from];
+    const LinkMembers::Member& to = m_members[probe->task.to];
+    // Twice, for one may get lost on our side of the test.
+    for (int i = 0; i < 2; ++i) {
+        ++context().pings;
+        context().sender.pingWithReplyTo(from.address, ping.seqNo, from.name, to.address, to.name);
+    }
+    return true;
+}
+
+LinkProbed ConnectivityActivity::makeLinkEvent(const LinkTask& task) const {
+    LinkProbed link;
+    link.from = m_members[task.from].name;
+    link.to = m_members[task.to].name;
+    return link;
+}
+
+base::Duration ConnectivityActivity::adjustedElapsed(const PendingProbe& probe,
+                                                     base::Instant now) const {
+    const base::Duration helperRtt =
+        m_members[probe.task.from].rtt.value_or(base::Duration::zero());
+    return std::max(base::Duration::zero(), now - probe.sentAt - helperRtt);
+}
+
+void ConnectivityActivity::handleProbeAck(base::Instant now, const PendingProbe& probe) {
+    if (probe.task.oneWay) {
+        emitOneWayResult(probe, /*delivers=*/true);
+        return;
+    }
+    ++m_counts.reachable;
+    LinkProbed link = makeLinkEvent(probe.task);
+    link.verdict = LinkProbed::Verdict::Reachable;
+    if (m_members[probe.task.from].rtt) {
+        link.rtt = adjustedElapsed(probe, now);
+    }
+    context().emitEvent(std::move(link));
+}
+
+void ConnectivityActivity::handleProbeNack(base::Instant now, const PendingProbe& probe) {
+    if (probe.task.attempt < kAttempts) {
+        m_tasks.push_back(probe.task.retry());
+        return;
+    }
+    if (probe.task.oneWay) {
+        // Without its ping to us there was nothing that could have been answered.
+        if (probe.pingReceived) {
+            emitOneWayResult(probe, /*delivers=*/false);
+        }
+        return;
+    }
+    ++m_counts.unreachable;
+    LinkProbed link = makeLinkEvent(probe.task);
+    link.verdict = LinkProbed::Verdict::Unreachable;
+    if (m_members[probe.task.from].rtt) {
+        link.probeTimeout = adjustedElapsed(probe, now);
+    }
+    context().emitEvent(link);
+    if (m_failed.size() >= kMaxFailedLinks) {
+        return;
+    }
+    m_failed[{probe.task.from, probe.task.to}] = std::move(link);
+    if (m_failed.contains({probe.task.to, probe.task.from})) {
+        planDirections(probe.task.from, probe.task.to);
+    }
+}
+
+void ConnectivityActivity::handleProbeTimeout(const PendingProbe& probe) {
+    if (probe.task.attempt < kAttempts) {
+        m_tasks.push_back(probe.task.retry());
+        return;
+    }
+    if (probe.task.oneWay) {
+        return;
+    }
+    ++m_counts.unresponsive;
+    LinkProbed link = makeLinkEvent(probe.task);
+    link.verdict = LinkProbed::Verdict::HelperUnresponsive;
+    context().emitEvent(std::move(link));
+}
+
+void ConnectivityActivity::emitOneWayResult(const PendingProbe& probe, bool delivers) {
+    const auto failed = m_failed.find({probe.task.from, probe.task.to});
+    LinkProbed link = failed != m_failed.end() ? failed->second : makeLinkEvent(probe.task);
+    if (failed == m_failed.end()) {
+        link.verdict = LinkProbed::Verdict::Reachable;
+    }
+    link.oneWayDelivered = delivers;
+    context().emitEvent(std::move(link));
+}
+
+bool ConnectivityActivity::handleAck(base::Instant now, const base::Endpoint&,
+                                     const wire::Ack& ack) {
+    if (m_members.handleAck(now, ack)) {
+        advance(now);
+        return true;
+    }
+    if (const auto probe = m_pending.take(ack.seqNo)) {
+        handleProbeAck(now, *probe);
+        advance(now);
+        return true;
+    }
+    return false;
+}
+
+bool ConnectivityActivity::handleNack(base::Instant now, const base::Endpoint&,
+                                      const wire::Nack& nack) {
+    const auto probe = m_pending.take(nack.seqNo);
+    if (!probe) {
+        return false;
+    }
+    handleProbeNack(now, *probe);
+    advance(now);
+    return true;
+}
+
+void ConnectivityActivity::expire(base::Instant now) {
+    if (m_phase == Phase::Idle) {
+        return;
+    }
+    while (const auto probe = m_pending.takeDue(now)) {
+        handleProbeTimeout(*probe);
+    }
+    advance(now);
+}
+
+std::optional<base::Instant> ConnectivityActivity::deadline() const {
+    switch (m_phase) {
+        case Phase::Idle:
+            return std::nullopt;
+        case Phase::Waiting:
+            return m_nextRound;
+        case Phase::Baseline:
+            return m_members.deadline();
+        case Phase::Probing:
+        case Phase::OneWayTests:
+            break;
+    }
+    return earlier(m_pending.deadline(),
+                   m_pending.size() < kMaxWaiting ? readyAt(base::Instant::min()) : std::nullopt);
+}
+
+}  // namespace swimscope::poller

@@ -1,0 +1,191 @@
+#include "engine/poller/probe/reverse_probe_activity.h"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+#include "engine/poller/limits.h"
+
+namespace swimscope::poller {
+
+namespace {
+
+/// Longer than the longest probe timeout that is usual: 3 s, of memberlist's WAN profile.
+constexpr base::Duration kNackTimeout = std::chrono::seconds(5);
+/// Between two looks whether anybody is known by now.
+constexpr base::Duration kEmptyRetryInterval = std::chrono::seconds(1);
+constexpr const char* kReverseProbeToken = "swimscope-pulse-";
+/// So many requests without a ping, from the first on, are worth a sentence.
+constexpr std::size_t kMissesBeforeWarning = 3;
+
+}  // namespace
+
+bool ReverseProbeActivity::handleCommand(base::Instant now, PollerCommandId id,
+                                         const PollerCommand& command) {
+    const auto* request = std::get_if<RunReverseProbes>(&command);
+    if (request == nullptr) {
+        return false;
+    }
+    if (!context().options.self) {
+        context().completeCommand(
+            id, /*ok=*/false,
+            base::phrase("no member can ping us: say at which address and port we can be reached"));
+        return true;
+    }
+    if (m_id) {
+        stop(now);
+    }
+    if (request->interval < base::Duration::zero()) {
+        context().completeCommand(id, /*ok=*/true, base::phrase("stopped"));
+        return true;
+    }
+    m_id = id;
+    m_interval = std::max<base::Duration>(request->interval, std::chrono::seconds(1));
+    m_next = now;
+    m_missedCount = 0;
+    m_suppressWarning = false;
+    expire(now);
+    return true;
+}
+
+void ReverseProbeActivity::stop(base::Instant) {
+    if (m_id) {
+        context().completeCommand(*m_id, /*ok=*/true, base::phrase("stopped"));
+    }
+    m_id.reset();
+    m_pending.clear();
+}
+
+void ReverseProbeActivity::sendNextProbe(base::Instant now) {
+    const KnownMember* helper = context().knownMembers.nextPingable(m_lastTarget);
+    if (helper == nullptr) {
+        m_next = now + kEmptyRetryInterval;
+        return;
+    }
+    m_next = context().probeLimiter.readyAt(now, helper->address());
+    if (m_next > now) {
+        return;
+    }
+    m_lastTarget = helper->name();
+    const auto liveCount = static_cast<base::Duration::rep>(context().knownMembers.liveCount());
+    m_next = now + m_interval / liveCount;
+    const std::uint32_t seqNo = context().sender.nextSeqNo();
+    PendingProbe pending;
+    pending.name = helper->name();
+    pending.token = kReverseProbeToken + std::to_string(seqNo);
+    context().probeLimiter.recordRequest(now, helper->address());
+    pending.requests = context().probeLimiter.requestCount(helper->address());
+    const std::string token = pending.token;
+    if (m_pending.add(seqNo, now + kNackTimeout, std::move(pending))) {
+        ++context().indirectProbes;
+        context().sender.indirectPing(helper->address(), seqNo,
+                                      context().options.selfFor(helper->address()), token);
+    }
+}
+
+bool ReverseProbeActivity::handlePing(base::Instant now, const base::Endpoint& from,
+                                      const wire::Ping& ping) {
+    const std::string_view prefix = kReverseProbeToken;
+    if (ping.node.substr(0, prefix.size()) != prefix) {
+        return false;
+    }
+    std::uint32_t number = 0;
+    for (const char digit : ping.node.substr(prefix.size())) {
+        number = number * 10 + static_cast<std::uint32_t>(digit - '0');
+    }
+    PendingProbe* pending = m_pending.find(number);
+    if (pending == nullptr || pending->token != ping.node || pending->pingedAt) {
+        return true;
+    }
+    pending->pingedAt = now;
+    ReverseProbeReceived& result = pending->result;
+    result.node = pending->name;
+    result.advertisedName = ping.sourceNode;
+    result.advertisedAddress = {
+        base::IpAddress::fromBytes(ping.sourceAddr).value_or(base::IpAddress{}).unmapped(),
+        ping.sourcePort};
+    result.source = from;
+    result.seqNo = ping.seqNo;
+    compareWithPrevious(now, number, *pending);
+    return true;
+}
+
+/// With the pulse before.
+void ReverseProbeActivity::compareWithPrevious(base::Instant now, std::uint32_t number,
+                                               PendingProbe& pending) {
+    ReverseProbeReceived& result = pending.result;
+    const auto found = m_last.find(pending.name);
+    if (found != m_last.end()) {
+        const PreviousProbe& last = found->second;
+        // After a gap in the network the ping for an older request may come behind that for a
+        // newer.
+        if (number - last.number > std::numeric_limits<std::uint32_t>::max() / 2) {
+            return;
+        }
+        const bool counted = pending.requests >= last.requests;
+        result.restarted = result.seqNo < last.seqNo;
+        if (!result.restarted && counted && now > last.time) {
+            const std::uint64_t all = result.seqNo - last.seqNo;
+            const std::uint64_t requested = pending.requests - last.requests;
+            // With fewer pings than we asked for, it was started anew and has overtaken its number.
+            if (all >= requested) {
+                result.probeCount =
+                    ProbeCount{static_cast<double>(all - requested), now - last.time};
+            }
+        }
+    } else if (m_last.size() >= kMaxHosts) {
+        m_last.clear();
+    }
+    m_last[pending.name] = {result.seqNo, pending.requests, now, number};
+}
+
+bool ReverseProbeActivity::handleNack(base::Instant now, const base::Endpoint&,
+                                      const wire::Nack& nack) {
+    auto pending = m_pending.take(nack.seqNo);
+    if (!pending) {
+        return false;
+    }
+    if (pending->pingedAt) {
+        // The ping and the nack took the same way to us.
+        pending->result.probeTimeout = now - *pending->pingedAt;
+    }
+    finish(*pending);
+    return true;
+}
+
+void ReverseProbeActivity::finish(const PendingProbe& pending) {
+    if (pending.pingedAt) {
+        m_missedCount = 0;
+        m_suppressWarning = true;
+        context().emitEvent(pending.result);
+        return;
+    }
+    ++m_missedCount;
+    if (m_missedCount >= kMissesBeforeWarning && !m_suppressWarning && m_id) {
+        m_suppressWarning = true;
+        context().emitEvent(
+            PollerResult{*m_id, /*final=*/false, /*ok=*/false,
+                         base::phrase("no member's ping arrives at {0}: a firewall or address "
+                                      "translation is in between",
+                                      context().options.self->toString())});
+    }
+}
+
+void ReverseProbeActivity::expire(base::Instant now) {
+    while (const auto pending = m_pending.takeDue(now)) {
+        finish(*pending);
+    }
+    if (m_id && now >= m_next) {
+        sendNextProbe(now);
+    }
+}
+
+std::optional<base::Instant> ReverseProbeActivity::deadline() const {
+    const auto overdue = m_pending.deadline();
+    if (!m_id) {
+        return overdue;
+    }
+    return overdue ? std::min(*overdue, m_next) : m_next;
+}
+
+}  // namespace swimscope::poller

@@ -1,0 +1,179 @@
+#include "engine/poller/sender.h"
+
+#include <iterator>
+#include <span>
+#include <utility>
+
+#include "engine/wire/message_codec.h"
+#include "engine/wire/packet_codec.h"
+#include "engine/wire/stream_codec.h"
+
+namespace swimscope::poller {
+
+namespace {
+
+base::Bytes encodedPing(std::uint32_t seqNo, std::string_view node) {
+    wire::Ping ping;
+    ping.seqNo = seqNo;
+    ping.node = node;
+    return wire::encoded(ping);
+}
+
+const wire::Security& plainSecurity() {
+    static const wire::Security kPlain;
+    return kPlain;
+}
+
+/// Where the hello's random bytes go.
+constexpr std::size_t kTlsRandom = 11;
+/// TLS 1.2, with what servers of the last ten years accept; RFC 5246 section 7.4.1.2.
+constexpr std::uint8_t kTlsHello[] = {
+    0x16, 0x03, 0x01, 0x00, 0x61,  // record: handshake, 97 bytes
+    0x01, 0x00, 0x00, 0x5d,        // client hello, 93 bytes
+    0x03, 0x03,                    // TLS 1.2
+    0,    0,    0,    0,    0,    0,    0,    0,    0,    0,    0,    0,    0, 0, 0, 0,
+    0,    0,    0,    0,    0,    0,    0,    0,    0,    0,    0,    0,    0, 0, 0, 0,
+    0x00,                                                                    // no session
+    0x00, 0x10, 0xc0, 0x2b, 0xc0, 0x2f, 0xc0, 0x2c, 0xc0, 0x30,              // ECDHE with AES-GCM
+    0xcc, 0xa9, 0xcc, 0xa8, 0x00, 0x9c, 0x00, 0x2f,                          // ChaCha20, plain RSA
+    0x01, 0x00,                                                              // no compression
+    0x00, 0x24,                                                              // extensions
+    0x00, 0x0a, 0x00, 0x08, 0x00, 0x06, 0x00, 0x1d, 0x00, 0x17, 0x00, 0x18,  // groups
+    0x00, 0x0b, 0x00, 0x02, 0x01, 0x00,                                      // point formats
+    0x00, 0x0d, 0x00, 0x0e, 0x00, 0x0c, 0x04, 0x03, 0x08, 0x04, 0x04, 0x01,  // signatures
+    0x05, 0x03, 0x05, 0x01, 0x06, 0x01,
+};
+
+}  // namespace
+
+Sender::Sender(const wire::Security& security, bool compression, std::uint64_t seed)
+    : m_security(security),
+      m_compression(compression),
+      m_random(seed),
+      // A number that a member's own pings are unlikely to carry: pulses tell the two apart by it.
+      m_seqNo(0x80000000u | static_cast<std::uint32_t>(m_random.below(0x40000000u))),
+      m_lastStream(static_cast<std::uint64_t>(-1)) {}
+
+std::uint32_t Sender::nextSeqNo() {
+    ++m_seqNo;
+    return m_seqNo == 0 ? ++m_seqNo : m_seqNo;
+}
+
+void Sender::ping(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node) {
+    sendPacket(to, encodedPing(seqNo, node));
+}
+
+void Sender::indirectPing(const base::Endpoint& helper, std::uint32_t seqNo,
+                          const base::Endpoint& target, std::string_view node) {
+    wire::IndirectPing ping;
+    ping.seqNo = seqNo;
+    ping.target = target.ip.bytes();
+    ping.port = target.port;
+    ping.node = node;
+    ping.nack = true;
+    sendPacket(helper, wire::encoded(ping));
+}
+
+void Sender::pingWithReplyTo(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node,
+                             const base::Endpoint& replyTo, std::string_view replyName) {
+    wire::Ping ping;
+    ping.seqNo = seqNo;
+    ping.node = node;
+    ping.sourceAddr = replyTo.ip.bytes();
+    ping.sourcePort = replyTo.port;
+    ping.sourceNode = replyName;
+    sendPacket(to, wire::encoded(ping));
+}
+
+void Sender::appQuery(const base::Endpoint& to, base::BytesView payload) {
+    base::Bytes message{static_cast<std::uint8_t>(wire::MessageType::User)};
+    message.insert(message.end(), payload.begin(), payload.end());
+    sendPacket(to, message);
+}
+
+io::ExchangeId Sender::open(const base::Endpoint& to, base::Duration timeout,
+                            std::string_view node) {
+    const io::ExchangeId id{m_lastStream += 2};
+    m_actions.emplace_back(io::OpenStream{id, to, timeout, std::string(node)});
+    return id;
+}
+
+void Sender::label(io::ExchangeId stream) {
+    base::Bytes header = wire::encodeLabelHeader(m_security);
+    if (!header.empty()) {
+        sendRaw(stream, std::move(header));
+    }
+}
+
+void Sender::emptyPushPull(io::ExchangeId id, bool encrypt) {
+    emptyPushPull(id, encrypt ? m_security : plainSecurity());
+}
+
+void Sender::emptyPushPull(io::ExchangeId id, const wire::Security& security) {
+    stream(id, wire::encodePushPull(/*join=*/false, {}, {}), security);
+}
+
+void Sender::streamPing(io::ExchangeId id, std::uint32_t seqNo, std::string_view node,
+                        bool encrypt) {
+    stream(id, encodedPing(seqNo, node), encrypt ? m_security : plainSecurity());
+}
+
+void Sender::dskitStream(io::ExchangeId id) {
+    sendRaw(id, {0x02});
+}
+
+void Sender::labelPrefix(io::ExchangeId id) {
+    sendRaw(id, {static_cast<std::uint8_t>(wire::MessageType::HasLabel)});
+}
+
+void Sender::labelSuffix(io::ExchangeId id) {
+    sendRaw(id, {0x01, 0x01});
+}
+
+void Sender::lineTerminators(io::ExchangeId id) {
+    sendRaw(id, {'\r', '\n', '\r', '\n'});
+}
+
+void Sender::tlsHello(io::ExchangeId id) {
+    base::Bytes hello(std::begin(kTlsHello), std::end(kTlsHello));
+    m_random.fill(std::span(hello).subspan(kTlsRandom, 32));
+    sendRaw(id, std::move(hello));
+}
+
+void Sender::close(io::ExchangeId stream) {
+    m_actions.emplace_back(io::CloseStream{stream});
+}
+
+io::ResolveId Sender::resolve(std::string host, std::uint16_t port) {
+    const io::ResolveId id{++m_lastResolve};
+    m_actions.emplace_back(io::Resolve{id, std::move(host), port});
+    return id;
+}
+
+void Sender::takeActions(std::vector<io::Action>& out) {
+    out.clear();
+    out.swap(m_actions);
+}
+
+void Sender::sendPacket(const base::Endpoint& to, base::BytesView message) {
+    wire::PacketOptions options{.compress = false};
+    m_random.fill(options.nonce);
+    base::Bytes bytes = wire::encodePacket(std::span(&message, 1), m_security, options);
+    ++m_datagrams;
+    m_bytes += bytes.size();
+    m_actions.emplace_back(io::SendDatagram{to, std::move(bytes)});
+}
+
+void Sender::stream(io::ExchangeId id, base::BytesView message, const wire::Security& security) {
+    wire::Nonce nonce{};
+    m_random.fill(nonce);
+    sendRaw(id, wire::encodeStream(message, security, m_compression, nonce));
+}
+
+void Sender::sendRaw(io::ExchangeId id, base::Bytes bytes) {
+    m_bytes += bytes.size();
+    io::SendOnStream send{id, std::move(bytes)};
+    m_actions.emplace_back(std::move(send));
+}
+
+}  // namespace swimscope::poller

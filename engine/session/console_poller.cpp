@@ -1,0 +1,48 @@
+#include "engine/session/console_poller.h"
+
+#include "engine/base/seed.h"
+
+namespace swimscope::session {
+
+base::Result<poller::PollerCommand> parseFetch(Arguments& arguments) {
+    if (arguments.remaining() != 1) {
+        return base::Error{base::phrase("peek wants one address: peek HOST[:PORT]")};
+    }
+    return poller::PollerCommand(poller::FetchMembers{arguments.take()});
+}
+
+base::Result<poller::PollerCommand> parsePoll(Arguments& arguments) {
+    const bool everywhere = arguments.takeIf("everywhere");
+    return poller::PollerCommand(
+        poller::PollCluster{base::splitAddresses(arguments.takeAll()), {}, everywhere});
+}
+
+base::Result<poller::PollerCommand> parseSampleGossip(Arguments& arguments) {
+    const bool off = arguments.takeIf("off");
+    if (!off) {
+        arguments.takeIf("on");
+    }
+    if (!arguments.empty()) {
+        return base::Error{base::phrase("tap wants on or off")};
+    }
+    return poller::PollerCommand(poller::SampleGossip{off ? -1.0 : 0.0});
+}
+
+base::Result<poller::PollerCommand> parseDoctor(Arguments& arguments) {
+    if (arguments.remaining() != 1 && arguments.remaining() != 2) {
+        return base::Error{base::phrase("doctor wants an address: doctor HOST[:PORT] [NAME]")};
+    }
+    poller::CheckEndpoint diagnose;
+    diagnose.address = arguments.take();
+    diagnose.name = arguments.empty() ? "" : arguments.take();
+    return poller::PollerCommand(std::move(diagnose));
+}
+
+base::Result<poller::PollerCommand> parseStop(Arguments& arguments) {
+    if (!arguments.empty()) {
+        return base::Error{base::phrase("stop takes no arguments")};
+    }
+    return poller::PollerCommand(poller::StopPolling{});
+}
+
+}  // namespace swimscope::session

@@ -1,0 +1,16 @@
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/poller/command.h"
+#include "engine/session/console_tokenizer.h"
+
+/// The words of the console that only a watching session obeys. An error says what was expected.
+namespace swimscope::session {
+
+base::Result<poller::PollerCommand> parseFetch(Arguments& arguments);
+base::Result<poller::PollerCommand> parsePoll(Arguments& arguments);
+base::Result<poller::PollerCommand> parseSampleGossip(Arguments& arguments);
+base::Result<poller::PollerCommand> parseDoctor(Arguments& arguments);
+base::Result<poller::PollerCommand> parseStop(Arguments& arguments);
+
+}  // namespace swimscope::session

@@ -1,0 +1,98 @@
+#include "engine/session/console_tokenizer.h"
+
+namespace swimscope::session {
+
+namespace {
+
+/// Reads a quoted word from after its opening quote; false when the quote never ends.
+bool readQuoted(std::string_view line, std::size_t& at, std::string& text) {
+    while (at < line.size() && line[at] != '"') {
+        if (line[at] == '\\' && at + 1 < line.size() &&
+            (line[at + 1] == '"' || line[at + 1] == '\\')) {
+            ++at;
+        }
+        text += line[at++];
+    }
+    if (at == line.size()) {
+        return false;
+    }
+    ++at;
+    return true;
+}
+
+}  // namespace
+
+std::pair<std::vector<ConsoleToken>, bool> scanTokens(std::string_view line) {
+    std::vector<ConsoleToken> tokens;
+    bool closed = true;
+    std::size_t at = 0;
+    while ((at = line.find_first_not_of(kWhitespace, at)) != std::string_view::npos) {
+        ConsoleToken word{{}, at, at};
+        while (at < line.size() && kWhitespace.find(line[at]) == std::string_view::npos) {
+            if (line[at] != '"') {
+                word.text += line[at++];
+                continue;
+            }
+            ++at;
+            closed = readQuoted(line, at, word.text);
+        }
+        word.end = at;
+        tokens.push_back(std::move(word));
+    }
+    return {std::move(tokens), closed};
+}
+
+base::Result<std::vector<ConsoleToken>> tokenize(std::string_view line) {
+    auto [tokens, closed] = scanTokens(line);
+    if (!closed) {
+        return base::Error{base::phrase("a quote is opened and never closed")};
+    }
+    return std::move(tokens);
+}
+
+bool needsQuotes(const std::string& word) {
+    return word.empty() || word.find_first_of(kWhitespace) != std::string::npos ||
+           word.find('"') != std::string::npos;
+}
+
+std::string quoteToken(const std::string& word) {
+    std::string text = "\"";
+    for (const char c : word) {
+        if (c == '"' || c == '\\') {
+            text += '\\';
+        }
+        text += c;
+    }
+    return text + "\"";
+}
+
+bool Arguments::takeIf(std::string_view text) {
+    const bool matches =
+        !empty() && m_tokens[m_next].text == text && (isAtOption() || !text.starts_with("--"));
+    m_next += matches ? 1 : 0;
+    return matches;
+}
+
+std::vector<std::string> Arguments::takeAll() {
+    std::vector<std::string> all;
+    while (!empty()) {
+        all.push_back(take());
+    }
+    return all;
+}
+
+bool Arguments::isAtOption() const {
+    return !empty() && m_line.substr(m_tokens[m_next].begin).starts_with("--");
+}
+
+std::string Arguments::takeText() {
+    const std::size_t end = m_line.find_last_not_of(kWhitespace) + 1;
+    const std::size_t begin = m_tokens[m_next].begin;
+    m_next = m_tokens.size();
+    std::string content;
+    std::size_t at = begin + 1;
+    const bool isQuoted = m_line[begin] == '"' && readQuoted(m_line, at, content) && at == end;
+    return isQuoted ? content : std::string(m_line.substr(begin, end - begin));
+}
+
+}  // namespace swimscope::session

@@ -1,0 +1,223 @@
+#include "engine/session/lab/external_node_monitor.h"
+
+#include <algorithm>
+#include <variant>
+
+#include "engine/session/entropy.h"
+#include "engine/session/limits.h"
+
+namespace swimscope::session {
+
+namespace {
+
+/// Nothing for a number that memberlist does not know.
+std::optional<swim::State> toMemberState(poller::ReportedState state) {
+    switch (state) {
+        case poller::ReportedState::Alive:
+            return swim::State::Alive;
+        case poller::ReportedState::Suspect:
+            return swim::State::Suspect;
+        case poller::ReportedState::Dead:
+            return swim::State::Dead;
+        case poller::ReportedState::Left:
+            return swim::State::Left;
+        case poller::ReportedState::Unknown:
+            break;
+    }
+    return std::nullopt;
+}
+
+/// What the observer's table says of all hosts, where that is not that they live.
+void addReportedStates(const sim::GroundTruth& truth, sim::HostId observer,
+                       const poller::MemberView& view, std::vector<sim::LabReportedState>& states) {
+    for (std::size_t i = 0; i < truth.size(); ++i) {
+        const auto subject = static_cast<sim::HostId>(i + 1);
+        const poller::ViewRow* row = view.find(truth.host(subject).name);
+        const auto state = row != nullptr ? toMemberState(row->state) : std::nullopt;
+        if (state != swim::State::Alive && (row == nullptr || state)) {
+            states.push_back({observer, subject, state});
+        }
+    }
+}
+
+}  // namespace
+
+ExternalNodeMonitor::ExternalNodeMonitor(net::Loop& loop, const sim::LabWorld& world,
+                                         IsolationHandler onIsolation)
+    : m_loop(loop), m_world(world), m_onIsolation(std::move(onIsolation)) {}
+
+ExternalNodeMonitor::~ExternalNodeMonitor() = default;
+
+base::Status ExternalNodeMonitor::bind(const base::IpAddress& address) {
+    auto sockets = net::Sockets::bind(m_loop, {address, 0});
+    if (!sockets) {
+        return base::Error{sockets.error()};
+    }
+    m_address = address;
+    poller::PollerOptions options;
+    options.self = (*sockets)->local();
+    m_poller = std::make_unique<poller::Poller>(options, m_world.options().secrets.security(),
+                                                randomSeed());
+    m_driver = std::make_unique<net::Driver>(m_loop, *std::move(sockets), *m_poller,
+                                             [this](base::Instant) { drain(); });
+    return {};
+}
+
+void ExternalNodeMonitor::start() {
+    m_driver->start();
+    tick();
+}
+
+void ExternalNodeMonitor::close() {
+    m_alive.reset();
+    m_driver.reset();
+}
+
+void ExternalNodeMonitor::tick() {
+    fetchMemberLists();
+    measureConnectivity();
+    publish();
+    m_loop.after(kExternalPollInterval, [weak = std::weak_ptr<ExternalNodeMonitor*>(m_alive)] {
+        if (const auto alive = weak.lock()) {
+            (*alive)->tick();
+        }
+    });
+}
+
+void ExternalNodeMonitor::submit(poller::PollerCommand command) {
+    m_poller->command(m_loop.now(), ++m_lastId, std::move(command));
+    m_driver->flush();
+}
+
+void ExternalNodeMonitor::fetchMemberLists() {
+    const base::Instant now = m_loop.now();
+    for (std::size_t i = 0; i < m_world.truth().size(); ++i) {
+        const auto id = static_cast<sim::HostId>(i + 1);
+        if (!m_world.truth().host(id).external) {
+            continue;
+        }
+        PollState& node = m_pollStates[id];
+        if (node.view != nullptr && now - node.view->receivedAt > kExternalTimeout) {
+            node.view = nullptr;
+        }
+        if (now >= node.nextPoll) {
+            node.nextPoll = now + (node.view != nullptr ? kExternalPollInterval : kExternalTimeout);
+            submit(poller::FetchMembers{m_world.addressOf(id).toString()});
+        }
+    }
+}
+
+/// Programs on one computer always reach each other, so that only a network is worth it.
+void ExternalNodeMonitor::measureConnectivity() {
+    std::set<std::string> present;
+    for (const auto& [id, node] : m_pollStates) {
+        if (node.view != nullptr) {
+            present.insert(m_world.truth().host(id).name);
+        }
+    }
+    const base::Instant now = m_loop.now();
+    const bool due = present != m_measured || now - m_measuredAt > kExternalMeasureInterval;
+    if (m_address.isLoopback() || m_measuring != 0 || present.size() < 2 || !due) {
+        return;
+    }
+    std::erase_if(m_links, [&present](const auto& link) {
+        return !present.contains(link.first.first) || !present.contains(link.first.second);
+    });
+    m_measured = present;
+    m_measuredAt = now;
+    m_measuring = m_lastId + 1;
+    submit(poller::MeasureConnectivity{{}, std::move(present)});
+}
+
+void ExternalNodeMonitor::drain() {
+    m_poller->takeEvents(m_events);
+    for (const poller::PollerEvent& event : std::exchange(m_events, {})) {
+        if (const auto* answered = std::get_if<poller::FetchSucceeded>(&event)) {
+            onView(answered->view);
+        } else if (const auto* link = std::get_if<poller::LinkProbed>(&event)) {
+            if (link->verdict != poller::LinkProbed::Verdict::HelperUnresponsive) {
+                m_links[{link->from, link->to}] =
+                    link->verdict == poller::LinkProbed::Verdict::Reachable;
+            }
+        } else if (const auto* result = std::get_if<poller::PollerResult>(&event)) {
+            if (result->final && result->id == m_measuring) {
+                m_measuring = 0;
+            }
+        }
+    }
+}
+
+void ExternalNodeMonitor::onView(const poller::MemberViewRef& view) {
+    for (auto& [id, node] : m_pollStates) {
+        const bool matches = view->observer.empty()
+                                 ? m_world.addressOf(id) == view->address
+                                 : m_world.truth().host(id).name == view->observer;
+        if (matches) {
+            node.view = view;
+        }
+    }
+}
+
+/// Whoever shares a computer with the other one, or with the lab, needs no network for it.
+bool ExternalNodeMonitor::areOnSeparateHosts(const std::string& from, const std::string& to) const {
+    const auto addressOf = [this](const std::string& name) {
+        const sim::HostId id = m_world.truth().find(name);
+        return id == sim::kNoHost ? m_address : m_world.addressOf(id).ip.unmapped();
+    };
+    const base::IpAddress a = addressOf(from);
+    const base::IpAddress b = addressOf(to);
+    return a != b && a != m_address && b != m_address;
+}
+
+/// A round begins with one pair of each guest, so that the first answers are a fair sample.
+void ExternalNodeMonitor::evaluateLinks(sim::LabExternalNodes& snapshot) const {
+    std::size_t pairs = 0;
+    std::size_t unreachable = 0;
+    for (const auto& [pair, reaches] : m_links) {
+        if (areOnSeparateHosts(pair.first, pair.second)) {
+            ++pairs;
+            unreachable += reaches ? 0 : 1;
+        }
+    }
+    if (pairs == 0) {
+        return;
+    }
+    if (pairs < m_measured.size()) {
+        snapshot.reachability = m_snapshot->reachability;
+        snapshot.separated = m_snapshot->separated;
+        return;
+    }
+    snapshot.separated = unreachable * 10 >= pairs * 9;
+    if (snapshot.separated) {
+        snapshot.reachability = base::phrase(
+            "This network keeps its computers apart (client isolation), so guests may accuse each "
+            "other although they run: take a cable, a phone's hotspot, or this computer as the "
+            "access point");
+    } else if (unreachable == 0) {
+        snapshot.reachability = base::phrase("The guests reach each other");
+    } else {
+        snapshot.reachability = base::phrase(
+            "{0} of {1} pairs of guests do not reach each other, which a firewall on one of their "
+            "computers can do",
+            unreachable, pairs);
+    }
+}
+
+void ExternalNodeMonitor::publish() {
+    sim::LabExternalNodes snapshot;
+    for (const auto& [id, node] : m_pollStates) {
+        if (node.view != nullptr) {
+            snapshot.lastPolled.emplace(id, node.view->receivedAt);
+            addReportedStates(m_world.truth(), id, *node.view, snapshot.reportedStates);
+        }
+    }
+    evaluateLinks(snapshot);
+    if (snapshot.separated != m_snapshot->separated && !snapshot.reachability.empty()) {
+        m_onIsolation(snapshot.separated, snapshot.reachability);
+    }
+    if (!(snapshot == *m_snapshot)) {
+        m_snapshot = std::make_shared<const sim::LabExternalNodes>(std::move(snapshot));
+    }
+}
+
+}  // namespace swimscope::session

@@ -1,0 +1,253 @@
+#include "engine/session/lab/frame_builder.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "engine/session/lab/frame_parts.h"
+#include "engine/session/limits.h"
+#include "engine/sim/frame/host_status.h"
+#include "engine/sim/script/script_options.h"
+
+namespace swimscope::session {
+
+namespace {
+
+/// Calls `each` with every node of ours that runs.
+template <typename Visitor>
+void forEachNode(const sim::LabWorld& world, Visitor visit) {
+    for (std::size_t i = 0; i < world.truth().size(); ++i) {
+        if (const swim::Node* node = world.node(static_cast<sim::HostId>(i + 1))) {
+            visit(*node);
+        }
+    }
+}
+
+VerdictCalculator makeVerdictCalculator(const sim::LabWorld& world, const sim::LabJournal& notes) {
+    std::size_t running = 0;
+    forEachNode(world, [&running](const swim::Node&) { ++running; });
+    return {notes.stateTally(), notes.marks(), running, world.now()};
+}
+
+const swim::Node* viewpointNode(const sim::LabWorld& world, sim::HostId viewpoint) {
+    const bool known = viewpoint != sim::kNoHost && viewpoint <= world.truth().size();
+    return known ? world.node(viewpoint) : nullptr;
+}
+
+/// What a host's node knows of itself, or else the first one that lists it; of very many, some are
+/// asked.
+std::optional<swim::Member> findMember(const sim::LabWorld& world, sim::HostId id) {
+    constexpr std::size_t kMaxSearched = 128;
+    const std::string& name = world.truth().host(id).name;
+    std::optional<swim::Member> row;
+    if (const swim::Node* hostNode = world.node(id)) {
+        row = hostNode->find(name);
+    }
+    for (std::size_t i = 0; !row && i < std::min(kMaxSearched, world.truth().size()); ++i) {
+        if (const swim::Node* node = world.node(static_cast<sim::HostId>(i + 1))) {
+            row = node->find(name);
+        }
+    }
+    return row;
+}
+
+/// Of a program from outside nothing is known but what our nodes believe; one that they have
+/// forgotten was dead before. Who still suspects it while others hold it dead has not heard it yet.
+HostStatus inferExternalState(const LabNode& node) {
+    constexpr auto kDead = static_cast<std::size_t>(swim::State::Dead);
+    switch (node.verdict.verdict) {
+        case diagnosis::Verdict::Dead:
+            return HostStatus::Killed;
+        case diagnosis::Verdict::Left:
+            return HostStatus::Left;
+        case diagnosis::Verdict::Suspect:
+            return node.stateCounts[kDead] > 0 ? HostStatus::Killed : node.truth;
+        case diagnosis::Verdict::Alive:
+        case diagnosis::Verdict::Unknown:
+            break;
+    }
+    return node.truth;
+}
+
+/// From everybody's view: the common verdicts, and the suspicions that end first.
+void fillCombinedView(const sim::LabWorld& world, const std::vector<LabReportedState>& states,
+                      std::vector<LabNode>& nodes) {
+    for (LabNode& node : nodes) {
+        node.reportedState = toSwimState(node.verdict);
+        if (node.external) {
+            const auto row = findMember(world, node.id);
+            node.incarnation = row ? row->incarnation : 0;
+        }
+    }
+    for (const LabReportedState& entry : states) {
+        const swim::Node* observer =
+            entry.state == swim::State::Suspect ? world.node(entry.observer) : nullptr;
+        if (observer != nullptr) {
+            keepEarlierSuspicion(
+                nodes[sim::indexOf(entry.subject)].suspicion,
+                findSuspicion(observer->table(),
+                              sim::findSlot(world, observer->table(), entry.subject)));
+        }
+    }
+}
+
+void fillNodes(const sim::LabWorld& world, const sim::LabJournal& notes, LabFrame& frame) {
+    VerdictCalculator verdicts = makeVerdictCalculator(world, notes);
+    const swim::Node* viewed = viewpointNode(world, frame.viewpoint);
+    const HostLookup findHost = [&world](std::string_view name) {
+        return world.truth().find(name);
+    };
+    frame.nodes.resize(world.truth().size());
+    for (std::size_t i = 0; i < frame.nodes.size(); ++i) {
+        LabNode& node = frame.nodes[i];
+        node.id = static_cast<sim::HostId>(i + 1);
+        node.external = world.truth().host(node.id).external;
+        node.truth = hostStatus(world, node.id);
+        node.stateCounts = notes.stateTally().stateCounts(node.id);
+        const swim::Node* hostNode = world.node(node.id);
+        if (node.truth != HostStatus::NotStarted) {
+            node.verdict = verdicts.verdictFor(node.id, hostNode != nullptr);
+        }
+        if (node.external) {
+            node.truth = inferExternalState(node);
+        }
+        if (hostNode != nullptr) {
+            fillProbeState(*hostNode, findHost, node);
+        }
+        if (viewed != nullptr) {
+            fillReportedState(viewed->table(), sim::findSlot(world, viewed->table(), node.id),
+                              node);
+        }
+    }
+}
+
+void fillMessages(const sim::LabWorld& world, LabFrame& frame) {
+    world.forEachMessage([&frame](const sim::MessageView& message) {
+        if (frame.messages.size() >= kMaxFrameMessages) {
+            ++frame.omittedMessages;
+            return;
+        }
+        frame.messages.push_back(sim::toLabMessage(message));
+    });
+}
+
+void fillMetrics(const sim::LabWorld& world, const sim::LabJournal& notes, LabFrame& frame) {
+    frame.now = world.now();
+    frame.end = frame.now;
+    frame.steps = world.steps();
+    frame.counts = notes.counts();
+    frame.traffic = world.traffic();
+    frame.falseDeaths = world.statistics().falseDeaths();
+    frame.suspicions = world.statistics().suspicions();
+    frame.refutations = world.statistics().refutations();
+}
+
+/// A host that no running node lists any more, as it was made.
+swim::Member makeReapedMember(const sim::LabWorld& world, sim::HostId id) {
+    swim::Member member;
+    member.identity = swim::Identity::create({world.truth().host(id).name,
+                                              world.addressOf(id),
+                                              {},
+                                              world.options().optionsFor(id).versions});
+    return member;
+}
+
+}  // namespace
+
+std::vector<swim::Member> viewpointMembers(const sim::LabWorld& world, const sim::LabJournal& notes,
+                                           sim::HostId viewpoint) {
+    if (viewpoint != sim::kNoHost) {
+        const swim::Node* node = viewpointNode(world, viewpoint);
+        return node != nullptr ? node->members() : std::vector<swim::Member>();
+    }
+    VerdictCalculator verdicts = makeVerdictCalculator(world, notes);
+    // What was noted last of each: about when most came to believe what they do.
+    std::vector<base::Instant> since(world.truth().size() + 1);
+    for (const sim::Mark& mark : notes.marks()) {
+        if (mark.host < since.size()) {
+            since[mark.host] = mark.at;
+        }
+    }
+    std::vector<swim::Member> members;
+    for (std::size_t i = 0; i < world.truth().size(); ++i) {
+        const auto id = static_cast<sim::HostId>(i + 1);
+        const auto state = world.truth().host(id).generation > 0
+                               ? toSwimState(verdicts.verdictFor(id, world.node(id) != nullptr))
+                               : std::nullopt;
+        if (state) {
+            auto row = findMember(world, id);
+            members.push_back(row ? *std::move(row) : makeReapedMember(world, id));
+            members.back().state = *state;
+            members.back().since = since[id];
+        }
+    }
+    return members;
+}
+
+std::shared_ptr<LabFrame> LabFrameBuilder::build(const sim::LabWorld& world,
+                                                 const sim::LabJournal& notes,
+                                                 sim::HostId viewpoint) {
+    auto frame = std::make_shared<LabFrame>();
+    frame->number = ++m_number;
+    frame->viewpoint = viewpoint;
+    fillMetrics(world, notes, *frame);
+    fillNodes(world, notes, *frame);
+    fillKeys(world, notes, *frame);
+    fillMessages(world, *frame);
+    updateIdentities(world);
+    updateLinks(m_links, world.network(), world.options().link, frame->nodes.size());
+    updateReportedStates(notes, frame->nodes.size());
+    if (viewpoint == sim::kNoHost) {
+        fillCombinedView(world, *m_states, frame->nodes);
+    }
+    if (m_options == nullptr) {
+        m_options = std::make_shared<const LabOptions>(sim::optionValues(world.options().node));
+    }
+    frame->identities = m_identities;
+    frame->reportedStates = m_states;
+    frame->statesTruncated = m_statesTruncated;
+    frame->links = m_links;
+    frame->options = m_options;
+    return frame;
+}
+
+void LabFrameBuilder::fillKeys(const sim::LabWorld& world, const sim::LabJournal& notes,
+                               LabFrame& frame) {
+    m_keys.merge(notes.keys());
+    for (LabNode& node : frame.nodes) {
+        if (const swim::Node* hostNode = world.node(node.id)) {
+            node.keys = m_keys.assignNumbers(hostNode->security().keyring);
+        }
+    }
+}
+
+void LabFrameBuilder::updateIdentities(const sim::LabWorld& world) {
+    const std::size_t size = world.truth().size();
+    bool same = m_identities != nullptr && m_identities->size() == size;
+    for (std::size_t i = 0; same && i < size; ++i) {
+        const auto id = static_cast<sim::HostId>(i + 1);
+        same = (*m_identities)[i].address == world.addressOf(id) &&
+               (*m_identities)[i].name == world.truth().host(id).name;
+    }
+    if (same) {
+        return;
+    }
+    auto identities = std::make_shared<std::vector<LabIdentity>>();
+    for (std::size_t i = 0; i < size; ++i) {
+        const auto id = static_cast<sim::HostId>(i + 1);
+        identities->push_back({world.truth().host(id).name, world.addressOf(id)});
+    }
+    m_identities = std::move(identities);
+}
+
+void LabFrameBuilder::updateReportedStates(const sim::LabJournal& notes, std::size_t hosts) {
+    const sim::StateTally& tally = notes.stateTally();
+    if (m_states == nullptr || m_stateChanges != tally.changes()) {
+        const ReportedStateList list = listReportedStates(tally, hosts);
+        m_states = list.states;
+        m_statesTruncated = list.truncated;
+        m_stateChanges = tally.changes();
+    }
+}
+
+}  // namespace swimscope::session

@@ -1,0 +1,253 @@
+#include "engine/session/lab/live_lab_network.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "engine/session/limits.h"
+#include "engine/sim/limits.h"
+
+namespace swimscope::session {
+
+namespace {
+
+/// Parties that are no hosts: a node of ours that dialled and judges for both ends; somebody from
+/// outside; and, with the number of one of them, somebody who shares the address of that one.
+constexpr net::StreamPeerId kLabNodeParty = UINT32_MAX;
+constexpr net::StreamPeerId kAnyExternalParty = UINT32_MAX - 1;
+constexpr net::StreamPeerId kSharedAddressFlag = 1u << 31;
+
+bool isHost(net::StreamPeerId party) {
+    return party != sim::kNoHost && party < kSharedAddressFlag;
+}
+
+}  // namespace
+
+/// The gate of one node: says for whom, and leaves the rest to the wires.
+class LiveGate final : public net::TrafficGate {
+public:
+    LiveGate(LiveNetwork& network, sim::HostId self, const sim::Latency& processingDelay)
+        : m_network(network), m_self(self), m_processingDelay(processingDelay) {}
+
+    net::PacketDecision filterOutgoing(base::Instant now, const base::Endpoint& to,
+                                       base::BytesView bytes) override {
+        const sim::HostId receiver = m_network.hostAt(to);
+        return receiver == sim::kNoHost ? m_network.routeUnknownPacket(m_self, to.ip, bytes)
+                                        : m_network.routePacket(now, m_self, receiver, bytes);
+    }
+    net::PacketDecision filterIncoming(base::Instant now, const base::Endpoint& from,
+                                       base::BytesView bytes) override {
+        const sim::HostId sender = m_network.hostAt(from);
+        if (sender == sim::kNoHost) {
+            return m_network.routeUnknownPacket(m_self, from.ip, bytes);
+        }
+        if (!m_network.isExternal(sender)) {
+            return {};
+        }
+        return m_network.routePacket(now, sender, m_self, bytes);
+    }
+    net::StreamPeerId identifyPeer(const base::Endpoint& peer, bool dialed) override {
+        return m_network.identifyPeer(peer, dialed);
+    }
+    std::optional<base::Duration> segmentDelay(base::Instant now, net::StreamPeerId party,
+                                               bool leaving, std::size_t bytes) override {
+        if (!m_network.isReachable(m_self, party)) {
+            return std::nullopt;
+        }
+        return m_network.routeSegment(now, m_self, isHost(party) ? party : sim::kNoHost, leaving,
+                                      bytes);
+    }
+    base::Duration inputDelay() override { return m_processingDelay.draw(m_network.m_random); }
+
+private:
+    LiveNetwork& m_network;
+    sim::HostId m_self;
+    const sim::Latency& m_processingDelay;
+};
+
+LiveNetwork::LiveNetwork(sim::Link defaultLink, std::uint64_t seed, Listener listener)
+    : m_network(defaultLink), m_random(seed), m_listener(std::move(listener)) {}
+
+void LiveNetwork::attach(sim::HostId host, const base::Endpoint& address, bool external) {
+    const auto former = m_addresses.find(host);
+    if (former != m_addresses.end() && m_network.at(former->second) == host) {
+        m_network.detach(former->second);
+    }
+    m_addresses[host] = address;
+    m_network.attach(host, address);
+    if (external) {
+        m_external.insert(host);
+    } else {
+        m_openToNetwork = !address.ip.isLoopback();
+    }
+}
+
+sim::HostId LiveNetwork::hostAt(const base::Endpoint& address) const {
+    if (const sim::HostId host = m_network.at(address); host != sim::kNoHost) {
+        return host;
+    }
+    sim::HostId found = sim::kNoHost;
+    if (m_openToNetwork) {
+        return found;
+    }
+    for (const sim::HostId host : m_external) {
+        if (m_addresses.at(host).port == address.port) {
+            if (found != sim::kNoHost) {
+                return sim::kNoHost;
+            }
+            found = host;
+        }
+    }
+    return found;
+}
+
+net::PacketDecision LiveNetwork::routePacket(base::Instant now, sim::HostId from, sim::HostId to,
+                                             base::BytesView bytes) {
+    ++m_traffic.datagrams;
+    m_traffic.datagramBytes += bytes.size();
+    const sim::MessageKind kind = sim::classifyPacket(bytes);
+    sim::PacketDelivery passage;
+    passage.lost = !m_network.canReach(from, to);
+    if (!passage.lost) {
+        passage = sim::drawDelivery(m_network.link(from, to), m_random);
+    }
+    m_listener.sent(kind, passage.lost);
+    if (passage.lost) {
+        ++m_traffic.datagramsLost;
+        return {/*lost=*/true, {}, {}, 0};
+    }
+    LiveMessage message{++m_serial,   kind,
+                        from,         to,
+                        now,          now + std::max(passage.delay, kMinDisplayTime),
+                        bytes.size(), base::Bytes(bytes.begin(), bytes.end())};
+    net::PacketDecision result{false, passage.delay, {}, m_serial};
+    if (passage.duplicated) {
+        ++m_traffic.datagramsDuplicated;
+        result.duplicateDelay = passage.secondDelay;
+    }
+    recordMessage(std::move(message));
+    return result;
+}
+
+/// No link leads to a stranger; but it may be a program that has been cut off, on another socket.
+net::PacketDecision LiveNetwork::routeUnknownPacket(sim::HostId self, const base::IpAddress& peerIp,
+                                                    base::BytesView bytes) {
+    ++m_traffic.datagrams;
+    m_traffic.datagramBytes += bytes.size();
+    const bool lost = !isReachable(self, identifyCaller(peerIp));
+    m_traffic.datagramsLost += lost ? 1 : 0;
+    m_listener.sent(sim::classifyPacket(bytes), lost);
+    return {lost, {}, {}, 0};
+}
+
+net::StreamPeerId LiveNetwork::identifyPeer(const base::Endpoint& peer, bool dialed) {
+    if (dialed) {
+        ++m_traffic.streams;
+        return hostAt(peer);
+    }
+    if (m_listener.isDialedByLabNode(peer)) {
+        return kLabNodeParty;
+    }
+    ++m_traffic.streams;
+    return identifyCaller(peer.ip);
+}
+
+/// Whoever dials does so from a port that says nothing, so the address has to do. Where all are on
+/// this computer, a program that listens on one loopback address may well speak from another.
+net::StreamPeerId LiveNetwork::identifyCaller(const base::IpAddress& ip) const {
+    const std::vector<sim::HostId> hosts = externalHostsAt(ip);
+    if (!hosts.empty()) {
+        return hosts.size() == 1 ? hosts.front() : kSharedAddressFlag | hosts.front();
+    }
+    if (m_openToNetwork || m_external.empty()) {
+        return sim::kNoHost;
+    }
+    return m_external.size() == 1 ? *m_external.begin() : kAnyExternalParty;
+}
+
+std::vector<sim::HostId> LiveNetwork::externalHostsAt(const base::IpAddress& ip) const {
+    std::vector<sim::HostId> hosts;
+    std::copy_if(
+        m_external.begin(), m_external.end(), std::back_inserter(hosts),
+        [&](sim::HostId host) { return m_addresses.at(host).ip.unmapped() == ip.unmapped(); });
+    return hosts;
+}
+
+std::vector<sim::HostId> LiveNetwork::resolveParty(net::StreamPeerId party) const {
+    if (party == kLabNodeParty || party == sim::kNoHost) {
+        return {};
+    }
+    if (party == kAnyExternalParty) {
+        return {m_external.begin(), m_external.end()};
+    }
+    return isHost(party) ? std::vector{party}
+                         : externalHostsAt(m_addresses.at(party & ~kSharedAddressFlag).ip);
+}
+
+/// From programs that cannot be told apart it passes only when all of them may: a cut has to be a
+/// cut, and who suffers from it besides is still heard on the socket that it announces.
+bool LiveNetwork::isReachable(sim::HostId self, net::StreamPeerId party) const {
+    const std::vector<sim::HostId> hosts = resolveParty(party);
+    return std::all_of(hosts.begin(), hosts.end(), [this, self](sim::HostId other) {
+        return m_network.canReach(self, other) && m_network.canReach(other, self);
+    });
+}
+
+std::optional<base::Duration> LiveNetwork::routeSegment(base::Instant now, sim::HostId self,
+                                                        sim::HostId other, bool leaving,
+                                                        std::size_t bytes) {
+    if (other == sim::kNoHost) {
+        return base::Duration{};
+    }
+    const sim::HostId from = leaving ? self : other;
+    const sim::HostId to = leaving ? other : self;
+    const sim::Link& link = m_network.link(from, to);
+    base::Duration delay = link.latency.draw(m_random);
+    if (sim::drawChance(link.loss, m_random)) {
+        delay += sim::kFirstRetry;
+    }
+    if (bytes > 0) {
+        ++m_traffic.streamMessages;
+        m_traffic.streamBytes += bytes;
+        recordMessage({0,
+                       sim::MessageKind::Stream,
+                       from,
+                       to,
+                       now,
+                       now + std::max(delay, kMinDisplayTime),
+                       bytes,
+                       {}});
+    }
+    return delay;
+}
+
+void LiveNetwork::recordMessage(LiveMessage message) {
+    if (m_inFlight.size() >= kMaxLiveMessages) {
+        m_inFlight.pop_front();
+    }
+    m_inFlight.push_back(std::move(message));
+}
+
+const std::deque<LiveMessage>& LiveNetwork::inFlight(base::Instant now) const {
+    std::erase_if(m_inFlight, [now](const LiveMessage& message) { return message.arrival <= now; });
+    return m_inFlight;
+}
+
+LiveMessage* LiveNetwork::findMessage(std::uint64_t serial) {
+    const auto found =
+        std::find_if(m_inFlight.begin(), m_inFlight.end(),
+                     [serial](const LiveMessage& message) { return message.serial == serial; });
+    return serial == 0 || found == m_inFlight.end() ? nullptr : &*found;
+}
+
+void LiveNetwork::removeMessage(std::uint64_t serial) {
+    std::erase_if(m_inFlight,
+                  [serial](const LiveMessage& message) { return message.serial == serial; });
+}
+
+std::unique_ptr<net::TrafficGate> LiveNetwork::makeGate(sim::HostId host,
+                                                        const sim::Latency& processingDelay) {
+    return std::make_unique<LiveGate>(*this, host, processingDelay);
+}
+
+}  // namespace swimscope::session

@@ -1,0 +1,162 @@
+#include "engine/session/lab/playback_command_handler.h"
+
+#include <algorithm>
+#include <cmath>
+#include <string>
+#include <utility>
+
+#include "engine/session/limits.h"
+
+namespace swimscope::session {
+
+namespace {
+
+std::string timeText(base::Instant instant) {
+    return sim::formatExactSeconds(instant.time_since_epoch());
+}
+
+}  // namespace
+
+void PlaybackCommandHandler::operator()(const ResumePlayback&) {
+    m_run.cancelTask();
+    m_run.setRunning(true);
+    reply(true, base::phrase("the lab runs"));
+}
+
+void PlaybackCommandHandler::operator()(const PausePlayback&) {
+    m_run.cancelTask();
+    m_run.setRunning(false);
+    m_run.m_listener.refresh();
+    reply(true, base::phrase("the lab stands still at {0}", timeText(cluster().now())));
+}
+
+void PlaybackCommandHandler::operator()(const StepPlayback& step) {
+    m_run.cancelTask();
+    m_run.setRunning(false);
+    const std::uint32_t count = std::clamp(step.count, 1u, kMaxSteps);
+    const swim::Options& options = cluster().options().node;
+    sim::RunGoal goal;
+    switch (step.unit) {
+        case StepPlayback::Unit::Event:
+            goal.steps = cluster().steps() + count;
+            break;
+        case StepPlayback::Unit::ProbePeriod:
+            goal.until = cluster().now() + options.probeInterval * count;
+            break;
+        case StepPlayback::Unit::GossipTick:
+            goal.until = cluster().now() + options.gossipInterval * count;
+            break;
+    }
+    m_run.m_task = SimulatedRun::Task{
+        m_id, goal, /*isSeek=*/false, base::phrase("stepped"), sim::kNoBranch, std::nullopt};
+}
+
+void PlaybackCommandHandler::operator()(const SetSpeed& set) {
+    if (!std::isfinite(set.factor) || set.factor < Pacer::kSlowest ||
+        set.factor > Pacer::kFastest) {
+        return reply(false, base::phrase("the speed is between 0.1 and 100"));
+    }
+    m_run.m_pacer.setSpeed(set.factor, m_run.m_loop.now(), cluster().now());
+    reply(true, base::phrase("the speed is set"));
+}
+
+void PlaybackCommandHandler::operator()(const SeekTime& seek) {
+    m_run.seekTo(m_id, seek.branch, {std::max(seek.to, base::Instant{})},
+                 base::phrase("at {0}", timeText(seek.to)));
+}
+
+void PlaybackCommandHandler::operator()(const SeekSteps& seek) {
+    m_run.seekTo(m_id, sim::kNoBranch, {base::Instant::max(), seek.steps},
+                 base::phrase("behind {0} events", seek.steps));
+}
+
+void PlaybackCommandHandler::operator()(const CancelSeek&) {
+    m_run.cancelTask();
+    reply(true, base::phrase("nothing is being sought"));
+}
+
+void PlaybackCommandHandler::operator()(const SwitchBranch& to) {
+    const auto& branches = timeline().branches();
+    if (to.branch < 1 || to.branch > branches.size()) {
+        return reply(false, base::phrase("there is no branch {0}", to.branch));
+    }
+    const sim::Branch& branch = branches[to.branch - 1];
+    m_run.seekTo(m_id, to.branch, sim::RunGoal::at(branch.end),
+                 base::phrase("on the branch {0}", branch.name));
+}
+
+void PlaybackCommandHandler::operator()(const RenameBranch& rename) {
+    const base::Status status = timeline().rename(rename.branch, rename.name);
+    m_run.invalidateBranches();
+    reply(status, base::phrase("the branch is called {0}", rename.name));
+}
+
+void PlaybackCommandHandler::operator()(const UndoAction&) {
+    m_run.cancelTask();
+    m_run.setRunning(false);
+    m_run.startSeekTask(m_id, timeline().undo(), {}, base::phrase("undone"));
+}
+
+void PlaybackCommandHandler::operator()(const RedoAction&) {
+    m_run.cancelTask();
+    m_run.setRunning(false);
+    m_run.startSeekTask(m_id, timeline().redo(), {}, base::phrase("done again"));
+}
+
+void PlaybackCommandHandler::operator()(const SaveRun& save) {
+    m_run.cancelTask();
+    const LabConfig& settings = m_run.m_config;
+    const std::string text = sim::writeRun(sim::makeSavedRun(
+        timeline().run(), timeline().branch().name, settings.run.script, settings.run.overrides));
+    if (save.done) {
+        save.done(text);
+    }
+    reply(true, base::phrase("the run is saved up to {0}", timeText(cluster().now())));
+}
+
+void PlaybackCommandHandler::operator()(const CompareWith& compare) {
+    reply(m_run.m_background.compare(m_run.m_config.run, compare.options, timeline()),
+          base::phrase("a second run goes beside this one"));
+}
+
+void PlaybackCommandHandler::operator()(const StopComparing&) {
+    m_run.m_background.stopComparing();
+    reply(true, base::phrase("nothing is compared"));
+}
+
+void PlaybackCommandHandler::operator()(const TrackDissemination& follow) {
+    m_run.m_background.follow(follow.mark, timeline());
+    reply(true, base::phrase("an update is followed"));
+}
+
+void PlaybackCommandHandler::operator()(const StartBroadcast& start) {
+    // No two of a run are alike, or the second would be known before it began.
+    const std::string text = "broadcast " + std::to_string(timeline().run().appliedCount() + 1);
+    const base::Status status =
+        m_run.applyAction(sim::Fault(sim::BroadcastText{start.host, base::toBytes(text)}));
+    if (status) {
+        m_run.m_background.follow(timeline().run().log().marks().back(), timeline());
+    }
+    reply(status, base::phrase("\"{0}\" is on its way", text));
+}
+
+void PlaybackCommandHandler::operator()(const StopTracking&) {
+    m_run.m_background.stopFollowing();
+    reply(true, base::phrase("no update is followed"));
+}
+
+void PlaybackCommandHandler::operator()(const StartTrace& trace) {
+    if (trace.subject == sim::kNoHost || trace.subject > cluster().size() ||
+        trace.to <= trace.from) {
+        return reply(false, base::phrase("there is no such host or no such window"));
+    }
+    m_run.m_background.startTrace({trace.from, trace.to, trace.subject}, timeline());
+    reply(true, base::phrase("a trace is made"));
+}
+
+void PlaybackCommandHandler::operator()(const StopTrace&) {
+    m_run.m_background.stopTrace();
+    reply(true, base::phrase("no trace is made"));
+}
+
+}  // namespace swimscope::session

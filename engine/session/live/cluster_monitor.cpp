@@ -1,0 +1,621 @@
+#include "engine/session/live/cluster_monitor.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "engine/diagnosis/member_conversion.h"
+#include "engine/net/local_address.h"
+#include "engine/session/entropy.h"
+#include "engine/session/limits.h"
+#include "engine/session/live/address_choice.h"
+
+namespace swimscope::session {
+
+namespace {
+
+/// Where our node is reached from this computer: what others are told may be an address of the
+/// network's that leads nowhere from within.
+std::string localPollAddress(const base::Endpoint& bound, const base::Endpoint& advertised) {
+    const std::vector<base::IpAddress> interfaces = interfaceAddresses();
+    if (std::find(interfaces.begin(), interfaces.end(), advertised.ip) != interfaces.end()) {
+        return advertised.toString();
+    }
+    return base::Endpoint{bound.ip.isUnspecified() ? base::IpAddress::v4(127, 0, 0, 1) : bound.ip,
+                          bound.port}
+        .toString();
+}
+
+/// A seed may name who is expected there, for a member that wants names.
+std::string withoutName(const std::string& seed) {
+    return seed.substr(seed.find('/') + 1);
+}
+
+/// Measured links show what it is, or that it is over.
+bool isLinkRelated(diagnosis::CauseCode cause) {
+    using diagnosis::CauseCode;
+    switch (cause) {
+        case CauseCode::Suspected:
+        case CauseCode::FalseSuspicions:
+        case CauseCode::Flapping:
+        case CauseCode::Partition:
+        case CauseCode::Isolated:
+        case CauseCode::PacketLoss:
+        case CauseCode::LinkBroken:
+        case CauseCode::LinkOneWay:
+            return true;
+        default:
+            return false;
+    }
+}
+
+/// Something is wrong or undecided, and it may be that only tables tell how it goes on.
+bool needsAttention(const diagnosis::ClusterStatus& status) {
+    return status.headline.severity != diagnosis::Severity::Info || status.undecidedUntil;
+}
+
+}  // namespace
+
+ClusterMonitor::ClusterMonitor(net::Loop& loop, SessionConfig settings, EventHandler onEvent)
+    : m_loop(loop),
+      m_settings(std::move(settings)),
+      m_report(std::move(onEvent)),
+      m_analyzer(loop, m_settings.settings.stateFile, m_report),
+      m_addressLookup(randomSeed()),
+      m_lookupEnabled(m_settings.settings.lookUpFailed ||
+                      m_settings.settings.mode != AccessMode::ObserveTcp),
+      m_modeSince(loop.now()) {}
+
+ClusterMonitor::~ClusterMonitor() = default;
+
+base::Status ClusterMonitor::bind() {
+    auto sockets = bindSockets();
+    if (!sockets) {
+        return base::Error{sockets.error()};
+    }
+    auto security = makeSecurity(m_settings.settings);
+    if (!security) {
+        return base::Error{security.error()};
+    }
+    m_bound = (*sockets)->local();
+    m_self = selectSelfAddress(m_bound);
+    poller::PollerOptions options;
+    options.self = m_self;
+    options.otherSelf = secondarySelfAddress();
+    options.maxOutsideHosts =
+        m_settings.settings.allowAnySubnet ? options.maxOutsideHosts : kMaxOutOfSubnetHosts;
+    if (m_settings.settings.tunePoller) {
+        m_settings.settings.tunePoller(options);
+    }
+    m_poller = std::make_unique<poller::Poller>(options, *std::move(security), randomSeed());
+    const std::string& dns = m_settings.settings.dnsConfig;
+    m_driver = std::make_unique<net::Driver>(
+        m_loop, *std::move(sockets), *m_poller, [this](base::Instant now) { drain(now); },
+        dns.empty() ? net::kResolvConf : dns);
+    return {};
+}
+
+/// Unless we are told better, one socket for both families, where this computer has both.
+base::Result<std::unique_ptr<net::Sockets>> ClusterMonitor::bindSockets() {
+    if (m_settings.bind.ip.isUnspecified() && m_settings.bind.port == 0) {
+        auto both = net::Sockets::bind(m_loop, {base::IpAddress::parse("::").value(), 0});
+        if (both) {
+            return both;
+        }
+    }
+    return net::Sockets::bind(m_loop, m_settings.bind);
+}
+
+/// Where members can ping us: what the settings say, the bound address, or the one by which packets
+/// leave for the cluster.
+base::Endpoint ClusterMonitor::selectSelfAddress(base::Endpoint bound) const {
+    if (bound.ip.isUnspecified() && !m_settings.advertise && m_settings.clusterIp) {
+        if (const auto source = net::sourceAddressFor(*m_settings.clusterIp)) {
+            return {*source, bound.port};
+        }
+    }
+    if (bound.ip.isUnspecified()) {
+        bound.ip = m_settings.bind.ip;
+    }
+    std::optional<base::Endpoint> advertise = m_settings.advertise;
+    if (advertise && m_settings.settings.mode == AccessMode::Join) {
+        // The port is our node's.
+        advertise->port = 0;
+    }
+    const bool autoSelect = bound.ip.isUnspecified() && !advertise;
+    return chooseAddress(bound, advertise,
+                         autoSelect ? interfaceAddresses() : std::vector<base::IpAddress>(),
+                         !m_settings.settings.keys.empty())
+        .address;
+}
+
+/// Members of a name with addresses of both families are asked from each of them.
+std::optional<base::Endpoint> ClusterMonitor::secondarySelfAddress() const {
+    if (m_settings.advertise || !m_bound.ip.isV6() || !m_bound.ip.isUnspecified()) {
+        return std::nullopt;
+    }
+    // Addresses of documentation (RFC 5737, RFC 3849): no route but the default one leads there.
+    const auto probeTarget = base::IpAddress::parse(m_self.ip.isV4() ? "2001:db8::1" : "192.0.2.1");
+    const base::Endpoint other =
+        chooseAddress(m_bound, std::nullopt, interfaceAddresses(), false, probeTarget).address;
+    const bool isOther = other.ip.isV4() != m_self.ip.isV4() && !other.ip.isLoopback();
+    return isOther ? std::optional(other) : std::nullopt;
+}
+
+void ClusterMonitor::start() {
+    m_analyzer.start();
+    m_analyzer.setLocalAddresses(interfaceAddresses());
+    addRestoredSeeds();
+    m_driver->start();
+    m_started = true;
+    if (m_settings.settings.autoStart) {
+        startPolling();
+    }
+}
+
+void ClusterMonitor::startPolling() {
+    m_idle = false;
+    submitInternal(poller::PollCluster{{}, m_settings.settings.pollInterval});
+}
+
+void ClusterMonitor::setMode(AccessMode mode) {
+    const bool wasTcpOnly = m_settings.settings.mode == AccessMode::ObserveTcp;
+    m_modeSince = m_loop.now();
+    m_settings.settings.mode = mode;
+    m_lookupEnabled = m_settings.settings.lookUpFailed || mode != AccessMode::ObserveTcp;
+    if (mode == AccessMode::Observe && m_hasResponse) {
+        startSampling();
+    } else if (!wasTcpOnly && mode != AccessMode::Observe) {
+        // Sweeps go on; everything that sends more ends with this.
+        submitInternal(poller::StopPolling{});
+        startPolling();
+    }
+}
+
+std::size_t ClusterMonitor::liveCount() const {
+    const auto& members = m_analyzer.status().members;
+    return static_cast<std::size_t>(
+        std::count_if(members.begin(), members.end(), [](const auto& member) {
+            return member.verdict() == diagnosis::Verdict::Alive ||
+                   member.verdict() == diagnosis::Verdict::Suspect;
+        }));
+}
+
+void ClusterMonitor::reportConnectionState() {
+    if (m_settings.settings.mode == AccessMode::Join) {
+        return;
+    }
+    events::ConnectionState state;
+    state.mode = m_settings.settings.mode;
+    state.since = m_modeSince;
+    state.measuredNodes = m_measuring ? static_cast<std::uint32_t>(liveCount()) : 0;
+    if (m_measuring) {
+        state.text = base::phrase(
+            "We ping {0} members and have them ping each other. Nothing is announced to the "
+            "cluster.",
+            state.measuredNodes);
+    } else if (state.mode == AccessMode::Observe) {
+        state.text = base::phrase("We read and ping. Nothing is announced to the cluster.");
+    } else {
+        state.text = base::phrase("We only read. Nothing is announced to the cluster.");
+    }
+    m_report(std::move(state));
+}
+
+void ClusterMonitor::startSampling() {
+    submitInternal(poller::SampleGossip{});
+    submitInternal(poller::RunReverseProbes{});
+}
+
+void ClusterMonitor::attachLocalNode(const std::string& name, const base::Endpoint& bound,
+                                     const base::Endpoint& advertised, GossipHandler onGossip,
+                                     LocalViewProvider localView) {
+    m_excludedName.clear();
+    m_analyzer.setLocalNode(name);
+    m_onGossip = std::move(onGossip);
+    m_localView = std::move(localView);
+    m_poller->setGossipCapture(true);
+    setLocalNodeAddress(localPollAddress(bound, advertised));
+    restartPolling();
+}
+
+void ClusterMonitor::onLocalNodeMoved(const std::string& name, const base::Endpoint& bound,
+                                      const base::Endpoint& advertised) {
+    std::string address = localPollAddress(bound, advertised);
+    if (m_localNodeAddress.empty() || address == m_localNodeAddress) {
+        return;
+    }
+    m_analyzer.removeLocalNode(m_localNodeAddress);
+    setLocalNodeAddress(std::move(address));
+    m_analyzer.setLocalNode(name);
+    restartPolling();
+}
+
+void ClusterMonitor::setLocalNodeAddress(std::string address) {
+    m_localNodeAddress = std::move(address);
+    const auto at = base::Endpoint::parse(m_localNodeAddress);
+    m_poller->setLocalNode(
+        at.value_or(base::Endpoint{}),
+        at ? [this, target = *at](base::Instant now) { return m_localView(now, target); }
+           : std::function<poller::MemberViewRef(base::Instant)>());
+}
+
+void ClusterMonitor::requestPoll() {
+    if (!m_hasBacklog) {
+        restartPolling();
+    }
+}
+
+void ClusterMonitor::wake() {
+    if (m_idle) {
+        // The node is in the middle of telling it.
+        m_idle = false;
+        schedule({}, [](ClusterMonitor& self) { self.restartPolling(); });
+    }
+}
+
+void ClusterMonitor::restartPolling() {
+    if (m_started && m_settings.settings.autoStart) {
+        m_hasBacklog = false;
+        startPolling();
+    }
+}
+
+void ClusterMonitor::excludeLocalNode(const std::string& name) {
+    detachLocalNode();
+    m_excludedName = name;
+}
+
+void ClusterMonitor::detachLocalNode() {
+    m_excludedName.clear();
+    m_poller->setGossipCapture(false);
+    m_analyzer.removeLocalNode(m_localNodeAddress);
+    setLocalNodeAddress({});
+    // Whoever holds our name was lost with our node, until it is read again.
+    m_analyzer.evaluate();
+    restartPolling();
+}
+
+/// Whoever the seeds do not know any more may live on the other side of a split.
+void ClusterMonitor::addRestoredSeeds() {
+    std::size_t remaining = kMaxRestoredSeeds;
+    for (const diagnosis::MemberStatus& member : m_analyzer.status().members) {
+        if (remaining > 0 && member.verdict() != diagnosis::Verdict::Left &&
+            !member.address().ip.empty()) {
+            --remaining;
+            m_restoredSeeds.push_back(member.address().toString());
+        }
+    }
+}
+
+void ClusterMonitor::close() {
+    submitInternal(poller::StopPolling{});
+    m_analyzer.close();
+}
+
+void ClusterMonitor::submit(poller::PollerCommandId id, poller::PollerCommand command) {
+    if (auto* poll = std::get_if<poller::PollCluster>(&command)) {
+        if (poll->seeds.empty()) {
+            poll->interval = m_settings.settings.pollInterval;
+            poll->idleBackoff = m_settings.settings.idleBackoff && !m_idleSuppressed;
+            std::transform(m_settings.settings.seeds.begin(), m_settings.settings.seeds.end(),
+                           std::back_inserter(poll->seeds), withoutName);
+            if (!m_localNodeAddress.empty()) {
+                poll->seeds.push_back(m_localNodeAddress);
+            }
+        }
+        poll->seeds.insert(poll->seeds.end(), m_restoredSeeds.begin(), m_restoredSeeds.end());
+    }
+    if (std::holds_alternative<poller::MeasureConnectivity>(command)) {
+        m_measurementId = id;
+        m_failedLinkNodes.clear();
+    } else if (std::holds_alternative<poller::StopPolling>(command)) {
+        // What was stopped is not begun again.
+        m_failedLinkNodes.clear();
+        m_idle = false;
+        m_idleSuppressed = false;
+    } else if (auto* check = std::get_if<poller::CheckEndpoint>(&command)) {
+        m_pendingChecks.insert(id);
+        if (check->reverseProbe || m_settings.settings.mode == AccessMode::Join) {
+            check->versions = announcedVersions(m_settings.settings);
+        }
+    } else if (std::holds_alternative<poller::FetchMembers>(command) && id < kInternalIds) {
+        m_fetchId = id;
+    }
+    m_poller->command(m_loop.now(), id, std::move(command));
+    m_driver->flush();
+}
+
+void ClusterMonitor::submitInternal(poller::PollerCommand command) {
+    submit(++m_lastInternalId, std::move(command));
+}
+
+void ClusterMonitor::drain(base::Instant now) {
+    m_poller->takeGossip(m_gossip);
+    for (const poller::GossipMessage& message : std::exchange(m_gossip, {})) {
+        m_onGossip(message);
+    }
+    m_poller->takeEvents(m_events);
+    for (poller::PollerEvent& event : std::exchange(m_events, {})) {
+        onEvent(now, std::move(event));
+    }
+}
+
+void ClusterMonitor::onEvent(base::Instant now, poller::PollerEvent event) {
+    if (const auto* result = std::get_if<poller::PollerResult>(&event)) {
+        return onResult(*result);
+    }
+    if (const auto* checked = std::get_if<poller::EndpointChecked>(&event)) {
+        return onEndpointChecked(*checked);
+    }
+    if (const auto* received = std::get_if<poller::GossipReceived>(&event)) {
+        if (auto found = m_addressLookup.handleResponse(*received)) {
+            schedule({}, [seek = *std::move(found)](ClusterMonitor& self) {
+                self.submitInternal(seek);
+            });
+            return m_report(std::move(event));
+        }
+    }
+    const auto* seen = std::get_if<poller::FetchSucceeded>(&event);
+    const auto* pinged = std::get_if<poller::PingCompleted>(&event);
+    if (!m_excludedName.empty() && ((seen != nullptr && seen->view->observer == m_excludedName) ||
+                                    (pinged != nullptr && pinged->node == m_excludedName))) {
+        return;
+    }
+    if (seen == nullptr || !isForeign(*seen->view)) {
+        m_analyzer.handle(now, event);
+    }
+    if (const auto* answered = std::get_if<poller::FetchSucceeded>(&event)) {
+        if (!m_settings.clusterIp && answered->view->observer != m_settings.settings.name) {
+            // The seed's name may have led to either family.
+            m_settings.clusterIp = answered->view->address.ip;
+            updateSelfAddress();
+        }
+        m_lastView = answered->view;
+        m_addressLookup.setResponder(answered->view);
+        onResponse(*answered->view);
+    } else if (const auto* silent = std::get_if<poller::FetchFailed>(&event)) {
+        onNoResponse(silent->address);
+    } else if (const auto* progress = std::get_if<poller::PollProgress>(&event)) {
+        onProgress(*progress);
+    } else if (const auto* link = std::get_if<poller::LinkProbed>(&event);
+               link != nullptr && link->verdict == poller::LinkProbed::Verdict::Unreachable) {
+        m_failedLinkNodes.insert({link->from, link->to});
+    }
+    m_report(std::move(event));
+}
+
+/// What a contact did becomes what is wrong with it before anybody hears of it.
+void ClusterMonitor::onEndpointChecked(const poller::EndpointChecked& checked) {
+    m_lastDiagnosis = {checked.id, diagnosis::diagnoseEndpoint(*checked.result)};
+    const diagnosis::EndpointDiagnosis& finding = *m_lastDiagnosis.finding;
+    // Who asked for an examination alone wants to hear of it, and no more. Each key gets its turn,
+    // so that members who read different ones do not have us go to and fro.
+    const bool canSwitchKey = m_settings.settings.autoStart
+                                  ? checked.id >= kInternalIds && m_localNodeAddress.empty()
+                                  : m_poller->counters().failed > 0;
+    if (finding.key && canSwitchKey && m_keyChanges + 1 < m_settings.settings.keys.size()) {
+        m_lastDiagnosis.autoFixed = true;
+        m_keyMismatch = m_keyMismatch ? m_keyMismatch : finding;
+    }
+    m_report(m_lastDiagnosis);
+}
+
+void ClusterMonitor::setSecurity(wire::Security security) {
+    m_settings.settings.keys = security.keyring.keys();
+    m_poller->setSecurity(std::move(security));
+}
+
+void ClusterMonitor::switchKey() {
+    const diagnosis::EndpointDiagnosis finding = *std::exchange(m_keyMismatch, std::nullopt);
+    auto security = makeSecurity(m_settings.settings);
+    if (!security || !security->keyring.use(security->keyring.keys().at(*finding.key))) {
+        return;
+    }
+    ++m_keyChanges;
+    setSecurity(*std::move(security));
+    m_report(events::SessionNotice{events::SessionNotice::Severity::Warning,
+                                   base::phrase("{0} We go on with that key.", finding.text)});
+    if (m_settings.settings.autoStart) {
+        schedule({}, [](ClusterMonitor& self) { self.startPolling(); });
+    }
+}
+
+void ClusterMonitor::onResult(const poller::PollerResult& result) {
+    if (m_pendingChecks.erase(result.id) > 0 && m_pendingChecks.empty() && m_keyMismatch) {
+        switchKey();
+    }
+    if (result.id == m_measurementId) {
+        if (std::exchange(m_measuring, !result.final) == result.final) {
+            reportConnectionState();
+        }
+        // One lost answer proves nothing: who asked once wants to know whether it was one.
+        if (result.final && result.id < kInternalIds && !m_failedLinkNodes.empty()) {
+            schedule({}, [among = std::exchange(m_failedLinkNodes, {})](ClusterMonitor& self) {
+                self.submitInternal(poller::MeasureConnectivity{{}, among});
+            });
+        }
+    }
+    if (result.id >= kInternalIds) {
+        return;
+    }
+    // Whoever waits for the end of a command has then heard what it showed and cost.
+    m_analyzer.evaluate();
+    reportTraffic();
+    if (result.ok && result.id == m_fetchId && m_lastView) {
+        // Whoever typed it reads the table itself, and not only how long it is.
+        events::MemberListing table;
+        table.id = result.id;
+        for (const poller::ViewRow& row : m_lastView->rows) {
+            table.members.push_back(diagnosis::toMember(row, row.state));
+        }
+        m_report(std::move(table));
+    }
+    const bool checked = result.id == m_lastDiagnosis.id;
+    const diagnosis::EndpointDiagnosis& finding = *m_lastDiagnosis.finding;
+    m_report(
+        swim::Event(swim::CommandResult{result.id,
+                                        result.final,
+                                        checked ? finding.healthy() : result.ok,
+                                        checked ? base::LocalizedText(finding.text) : result.text,
+                                        {}}));
+}
+
+/// Somebody looked at another cluster by hand: it is shown, and is no part of ours.
+bool ClusterMonitor::isForeign(const poller::MemberView& view) const {
+    const diagnosis::ClusterStatus& status = m_analyzer.status();
+    const auto isSeed = [&view](const auto& seed) { return seed.first == view.address; };
+    return m_settings.settings.autoStart && !status.members.empty() &&
+           m_settings.seedNames.empty() &&
+           std::none_of(m_settings.seedAddresses.begin(), m_settings.seedAddresses.end(), isSeed) &&
+           std::none_of(view.rows.begin(), view.rows.end(), [&status](const poller::ViewRow& row) {
+               return status.find(row.name()) != nullptr;
+           });
+}
+
+void ClusterMonitor::onResponse(const poller::MemberView& view) {
+    m_diagnosed.erase(view.address);
+    m_diagnosed.erase(base::Endpoint{});
+    if (view.tcpOnly && !std::exchange(m_tcpOnly, true)) {
+        m_report(events::SessionNotice{
+            events::SessionNotice::Severity::Info,
+            base::phrase("This cluster speaks over TCP only, as Loki, Mimir, Tempo and Cortex "
+                         "do: pings and links are not measured.")});
+    }
+    const bool first = !std::exchange(m_hasResponse, true);
+    if (first && m_settings.settings.mode == AccessMode::Observe && m_settings.settings.autoStart) {
+        schedule({}, [](ClusterMonitor& self) { self.startSampling(); });
+    }
+}
+
+/// A seed that does not answer is examined once, until it does, whoever else may answer.
+void ClusterMonitor::onNoResponse(const base::Endpoint& at) {
+    // Why a seed is silent is our node's to tell, which joins by it.
+    if (!m_localNodeAddress.empty()) {
+        return;
+    }
+    for (const auto& [address, seed] : m_settings.seedAddresses) {
+        if (m_settings.settings.autoStart && address == at && m_diagnosed.insert(address).second) {
+            schedule({}, [text = seed](ClusterMonitor& self) {
+                self.submitInternal(poller::CheckEndpoint{text, {}});
+            });
+        }
+    }
+}
+
+/// Whoever hears that a round is over has heard what it showed. Where a seed by name lives only the
+/// watcher knows: it is examined when nobody at all answers.
+void ClusterMonitor::onProgress(const poller::PollProgress& progress) {
+    m_hasBacklog = !progress.done && progress.requested < progress.known;
+    if (!progress.done) {
+        return;
+    }
+    m_idle = progress.interval > m_settings.settings.pollInterval;
+    m_analyzer.evaluateIfChanged();
+    if (std::exchange(m_skippedCount, progress.skipped) != progress.skipped &&
+        progress.skipped > 0) {
+        // A watcher counts no further than it could ask.
+        const std::string count =
+            std::to_string(progress.skipped) +
+            (m_analyzer.status().members.size() > poller::kMaxHosts ? "+" : "");
+        m_report(events::SessionNotice{
+            events::SessionNotice::Severity::Warning,
+            base::phrase(
+                "{0} members outside of the seeds' networks were not asked, because "
+                "tables can send us to anybody. \"sweep everywhere\" in the console asks them, "
+                "and so does swimscope-node sweep --everywhere.",
+                count)});
+    }
+    if (progress.answered > 0 || !m_settings.settings.autoStart || !m_localNodeAddress.empty()) {
+        return;
+    }
+    if (!m_settings.seedNames.empty() && m_diagnosed.insert(base::Endpoint{}).second) {
+        schedule({}, [](ClusterMonitor& self) {
+            for (const std::string& seed : self.m_settings.seedNames) {
+                self.submitInternal(poller::CheckEndpoint{seed, {}});
+            }
+        });
+    }
+}
+
+void ClusterMonitor::autoMeasureConnectivity() {
+    const diagnosis::ClusterStatus& status = m_analyzer.status();
+    const bool linkRelated =
+        std::any_of(status.findings.begin(), status.findings.end(),
+                    [](const diagnosis::Finding& finding) { return isLinkRelated(finding.cause); });
+    if (linkRelated && status.members.size() <= kMaxAutoMeasureNodes && status.partitions.empty() &&
+        (!m_lastMeasurement || m_loop.now() > *m_lastMeasurement + kAutoMeasureInterval)) {
+        m_lastMeasurement = m_loop.now();
+        submitInternal(poller::MeasureConnectivity{});
+    }
+}
+
+base::Phrase ClusterMonitor::enableAddressLookup() {
+    m_lookupEnabled = true;
+    lookUpAddresses();
+    return m_addressLookup.count() == 0
+               ? base::phrase("nobody is gone whose address is not known")
+               : base::counted(m_addressLookup.count(), "agents are asked where {0} member is",
+                               "agents are asked where {0} members are");
+}
+
+void ClusterMonitor::lookUpAddresses() {
+    if (m_addressLookup.update(m_analyzer.status())) {
+        for (poller::SendAppQuery& query : m_addressLookup.takeDueQueries(m_loop.now(), m_self)) {
+            submitInternal(std::move(query));
+        }
+    }
+}
+
+/// This computer may have moved to another network.
+void ClusterMonitor::updateSelfAddress() {
+    m_analyzer.setLocalAddresses(interfaceAddresses());
+    if (const base::Endpoint self = selectSelfAddress(m_bound); self != m_self) {
+        m_self = self;
+        m_poller->setSelf(self, secondarySelfAddress());
+    }
+}
+
+bool ClusterMonitor::isIdle() const {
+    return m_idle && !needsAttention(m_analyzer.status());
+}
+
+void ClusterMonitor::tick() {
+    m_analyzer.tick();
+    if (m_settings.settings.emitMetrics) {
+        reportTraffic();
+    }
+    if (const bool attention = needsAttention(m_analyzer.status());
+        attention ? m_idle : m_idleSuppressed) {
+        m_idleSuppressed = attention;
+        restartPolling();
+    }
+    updateSelfAddress();
+    if (m_lookupEnabled) {
+        lookUpAddresses();
+    }
+    if (m_settings.settings.autoMeasure || m_settings.settings.mode == AccessMode::Join) {
+        autoMeasureConnectivity();
+    }
+}
+
+void ClusterMonitor::reportTraffic() {
+    const poller::Poller::Counters counters = m_poller->counters();
+    if (counters != m_lastCounters) {
+        m_lastCounters = counters;
+        m_report(events::PollerMetrics{counters.fetches, counters.failed, counters.pings,
+                                       counters.indirectProbes, counters.gossip,
+                                       counters.datagramsSent, counters.bytesSent,
+                                       counters.bytesReceived, counters.rejected});
+    }
+}
+
+void ClusterMonitor::schedule(base::Duration delay, std::function<void(ClusterMonitor&)> work) {
+    m_loop.after(delay, [weak = std::weak_ptr<ClusterMonitor*>(m_alive), work = std::move(work)] {
+        if (const auto alive = weak.lock()) {
+            work(**alive);
+        }
+    });
+}
+
+}  // namespace swimscope::session

@@ -1,0 +1,1008 @@
+#include "engine/session/live/join_controller.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/apps/user_state.h"
+#include "engine/diagnosis/endpoint/admission.h"
+#include "engine/session/entropy.h"
+#include "engine/session/limits.h"
+#include "engine/swim/limits.h"
+#include "engine/swim/membership/member_table.h"
+#include "engine/wire/message.h"
+
+namespace swimscope::session {
+
+using events::SessionNotice;
+
+namespace {
+
+const swim::Leave kLeave{.pushPulls = swim::kAnnouncingPushPulls};
+/// More than one, whose own UDP might be blocked.
+constexpr std::uint32_t kSilencePingCount = 3;
+
+/// Why whoever gave this table does not let us in; nothing where others may join.
+std::optional<base::Phrase> findJoinBarrier(const poller::MemberView& view) {
+    if (view.tcpOnly) {
+        return base::phrase(
+            "This cluster speaks over TCP only, as Loki, Mimir, Tempo and Cortex do: it can be "
+            "read and not joined, for its members take no datagrams.");
+    }
+    const auto barrier = diagnosis::serverOnlyReason(view.rows);
+    return barrier
+               ? std::optional(base::phrase("{0} We read without joining; joining once more asks "
+                                            "them all the same.",
+                                            *barrier))
+               : std::nullopt;
+}
+
+bool isLocalAddress(const std::vector<base::IpAddress>& interfaces, const base::IpAddress& ip) {
+    return std::any_of(interfaces.begin(), interfaces.end(), [&ip](const base::IpAddress& item) {
+        return item.unmapped() == ip.unmapped();
+    });
+}
+
+}  // namespace
+
+JoinController::JoinController(net::Loop& loop, const SessionConfig& settings, Hooks hooks)
+    : m_loop(loop),
+      m_settings(settings),
+      m_hooks(std::move(hooks)),
+      m_nameCheck(settings.settings.name,
+                  settings.hasDefaultName || settings.settings.allowNameReuse),
+      m_seedDiagnoser(
+          [this](const diagnosis::EndpointDiagnoses& findings) { onSeedsDiagnosed(findings); }) {}
+
+JoinController::~JoinController() = default;
+
+base::Status JoinController::bind() {
+    return makeHost(m_settings.listen);
+}
+
+base::Status JoinController::makeHost(std::vector<base::Endpoint> listen) {
+    const LiveSettings& settings = m_settings.settings;
+    auto sockets = net::Sockets::bind(m_loop, listen);
+    if (!sockets && (settings.bind.empty() || m_bound.port != 0)) {
+        // An agent of this computer has the usual port, or somebody took ours while the node was
+        // started anew; any other one serves as well.
+        listen.front().port = 0;
+        sockets = net::Sockets::bind(m_loop, listen);
+    }
+    if (!sockets) {
+        return base::Error{sockets.error()};
+    }
+    m_bound = (*sockets)->local();
+    AddressChoice address = selectAddress();
+    // Without a network there is none to choose: the one that others know is ours until it is back.
+    // Whoever moves first says goodbye under the old one.
+    const bool offline = address.address.ip.isLoopback() && !m_address.address.ip.isLoopback();
+    const bool keepAddress = m_move == MovePhase::Reviving || offline;
+    if (m_host != nullptr || !m_announced || !keepAddress) {
+        m_address = std::move(address);
+    }
+    m_warnings = SetupWarnings(m_address.address);
+    auto options = makeOptions(settings);
+    if (!options) {
+        return base::Error{options.error()};
+    }
+    options->advertise = m_address.address;
+    options->bulkEvents = true;
+    if (base::Status status = options->validate(); !status) {
+        return status;
+    }
+    auto security = makeSecurity(settings);
+    if (!security) {
+        return base::Error{security.error()};
+    }
+    apps::AppOptions appOptions{settings.name,           settings.tags, settings.meta,
+                                options->retransmitMult, randomSeed(),  SWIMSCOPE_VERSION};
+    LocalNodeHost::Callbacks callbacks{
+        [this](base::Instant now, apps::AppNode::AnyEvent event) {
+            onNodeEvent(now, std::move(event));
+        },
+        [this](bool failed, const base::LocalizedText& text) { onSeedResult(failed, text); }};
+    m_host = std::make_unique<LocalNodeHost>(
+        m_loop, *std::move(sockets), *std::move(options), *std::move(security),
+        apps::makeAppProtocol(effectiveApp(m_settings.settings, m_detectedApp),
+                              std::move(appOptions)),
+        randomSeed(), std::move(callbacks),
+        settings.dnsConfig.empty() ? net::kResolvConf : settings.dnsConfig);
+    return {};
+}
+
+void JoinController::reportStarted() {
+    const LiveSettings& settings = m_settings.settings;
+    const bool detecting = settings.app == "auto" && m_detectedApp.empty() && !m_seeds.empty();
+    m_hooks.report(
+        events::SessionStarted{settings.name, m_address.address,
+                               detecting ? "auto" : effectiveApp(settings, m_detectedApp),
+                               settings.label, !settings.keys.empty(), payloadLimits()});
+}
+
+void JoinController::reportIdentity() {
+    reportStarted();
+    if (m_address.warning) {
+        reportNotice(SessionNotice::Severity::Warning, *m_address.warning);
+    }
+    if (m_address.note) {
+        reportNotice(SessionNotice::Severity::Info, *m_address.note);
+    }
+}
+
+void JoinController::start(std::vector<std::string> seeds) {
+    m_seeds = std::move(seeds);
+    reportIdentity();
+    m_host->start();
+    // Whoever reads first speaks the right language from the first word, under a name of its own.
+    if (!m_settings.settings.autoStart || m_seeds.empty()) {
+        join();
+    } else {
+        if (!m_settings.settings.allowMerge) {
+            m_seedClusters = SeedClusterCheck(m_seeds, m_loop.now() + kPreJoinPollTimeout);
+        }
+        m_earliestJoin = m_loop.now() + kPreJoinPollTimeout;
+        if (m_settings.settings.keys.size() > 1) {
+            // The first may be the wrong one, and then nothing can be read before it is known.
+            m_earliestJoin += kPreJoinPollTimeout;
+            m_seedDiagnoser.diagnose(m_seeds, m_hooks.diagnoseSeed);
+        }
+    }
+}
+
+/// Who is only listed under our name may be an earlier node of ours that has died.
+void JoinController::handleView(const poller::MemberView& view) {
+    const std::string& name = m_settings.settings.name;
+    m_lastPolled = view.observer == name ? m_lastPolled : m_loop.now();
+    if (!m_announced || m_pendingJoin) {
+        if (const auto queryLTime = m_nameCheck.checkView(m_loop.now(), view)) {
+            m_hooks.lookUpName(view.address, *queryLTime);
+        }
+    }
+    const poller::ViewRow* entry = view.find(name);
+    bool elsewhere = entry && entry->state == poller::ReportedState::Alive &&
+                     !entry->identity->address().isSameAddress(m_address.address);
+    if (elsewhere && isAlternateLocalAddress(entry->identity->address())) {
+        m_listedAddress = entry->identity->address();
+        elsewhere = false;
+    }
+    if (!m_announced && entry && m_hooks.hasUnackedLeave &&
+        m_hooks.hasUnackedLeave(entry->identity->address()) &&
+        (entry->state == poller::ReportedState::Suspect ||
+         entry->state == poller::ReportedState::Dead)) {
+        m_staleEntry = entry->identity->address();
+    }
+    if (m_pendingJoin && !m_pendingJoin->allowsMerge && isForeignCluster(view)) {
+        return failPendingJoin(base::phrase(
+            "{0} is in another cluster, which knows nobody of ours, and joining would make one of "
+            "the two. If that is what you want: join --merge {0}",
+            view.address.toString()));
+    }
+    if (m_pendingJoin && !m_pendingJoin->allowsMerge && !m_settings.settings.allowServerTags &&
+        containsAddress(m_pendingJoin->seeds, view.address)) {
+        if (auto barrier = findJoinBarrier(view)) {
+            return failPendingJoin(*std::move(barrier));
+        }
+    }
+    if (view.observer != name && !m_announced) {
+        compareSeeds(view);
+    }
+    const bool canResume =
+        m_pendingJoin && (view.observer != name || elsewhere) &&
+        (livePeerCount() == 0 || containsAddress(m_pendingJoin->seeds, view.address));
+    if (canResume && elsewhere) {
+        resumePendingJoin(entry->identity->address());
+    }
+    if (view.observer == name && (m_announced || !elsewhere)) {
+        return;
+    }
+    if (elsewhere && !m_announced) {
+        if (view.observer == name) {
+            m_nameWaitDeadline = base::Instant::max();
+            return m_hooks.onNameTaken(entry->identity->address());
+        }
+        if (!m_nameWaitDeadline) {
+            // A round asks nobody twice by one name, and our own node has it too.
+            m_nameWaitDeadline = m_loop.now() + kPreJoinPollTimeout;
+            m_hooks.fetch(entry->identity->address().toString());
+        }
+    }
+    // Another node in place of this one asks in its turn.
+    if (!detectApp(view) && canResume) {
+        resumePendingJoin(std::nullopt);
+    }
+}
+
+bool JoinController::detectApp(const poller::MemberView& view) {
+    if (!m_detectedApp.empty()) {
+        return false;
+    }
+    const std::string before = effectiveApp(m_settings.settings, m_detectedApp);
+    m_detectedApp = apps::userStateName(apps::decodeUserState(view.userState));
+    if (m_detectedApp.empty()) {
+        m_detectedApp = "plain";
+    }
+    if (!m_host || m_seeds.empty()) {
+        return false;
+    }
+    if (auto barrier = findJoinBarrier(view); barrier && !m_announced &&
+                                              m_inbound == InboundCheck::Unknown &&
+                                              !m_settings.settings.allowServerTags) {
+        m_refusal = std::move(barrier);
+        m_inbound = InboundCheck::Barred;
+    }
+    bool addressChanged = false;
+    if (!m_announced) {
+        matchAddressFamily(view.address.ip);
+        addressChanged = selectAddress().address != m_address.address;
+    }
+    if (m_settings.settings.app != "auto") {
+        if ((m_detectedApp == "serf") != (before == "serf")) {
+            reportNotice(
+                SessionNotice::Severity::Warning,
+                m_detectedApp == "serf"
+                    ? base::phrase("The cluster speaks Serf, and we were told to speak plain "
+                                   "memberlist: neither side understands the other's "
+                                   "messages. The dialect \"auto\" speaks what they speak.")
+                    : base::phrase("The cluster speaks plain memberlist, and we were told to "
+                                   "speak Serf: neither side understands the other's "
+                                   "messages. The dialect \"auto\" speaks what they speak."));
+        }
+        if (!addressChanged) {
+            if (!m_announced && m_inbound != InboundCheck::Barred) {
+                join();
+            }
+            return false;
+        }
+    }
+    if (addressChanged || effectiveApp(m_settings.settings, m_detectedApp) != before) {
+        restartNode(m_settings.listen);
+        return true;
+    }
+    reportStarted();
+    joinIfReachable();
+    return false;
+}
+
+void JoinController::matchAddressFamily(const base::IpAddress& member) {
+    const LiveSettings& settings = m_settings.settings;
+    if (m_settings.clusterIp || m_settings.advertise || !m_bound.ip.isUnspecified()) {
+        return;
+    }
+    m_settings.clusterIp = member.unmapped();
+    if (settings.bind.empty() && !m_settings.clusterIp->isV4()) {
+        m_settings.listen.front().ip = *base::IpAddress::parse("::");
+    }
+}
+
+AddressChoice JoinController::selectAddress() const {
+    const std::vector<base::IpAddress> interfaces = interfaceAddresses();
+    AddressChoice choice = chooseAddress(m_bound, m_settings.advertise, interfaces,
+                                         !m_settings.settings.keys.empty(), m_settings.clusterIp);
+    if (m_listedAddress && isLocalAddress(interfaces, m_listedAddress->ip)) {
+        choice.address = *m_listedAddress;
+    }
+    return choice;
+}
+
+/// Our node listens on all of them, so no program but it can answer there.
+bool JoinController::isAlternateLocalAddress(const base::Endpoint& address) const {
+    return !m_settings.advertise && m_bound.ip.isUnspecified() && address.port == m_bound.port &&
+           address != m_address.address && !address.ip.isLoopback() &&
+           isLocalAddress(interfaceAddresses(), address.ip);
+}
+
+void JoinController::restartNode(std::vector<base::Endpoint> listen) {
+    // The port stays ours, so that whoever knows it finds the new node there; or nobody does.
+    listen.front().port = m_inbound == InboundCheck::Unreachable ? 0 : m_bound.port;
+    m_loop.after({}, [weak = std::weak_ptr<JoinController*>(m_alive), listen = std::move(listen)] {
+        const auto alive = weak.lock();
+        if (!alive || (*alive)->m_leaving || (*alive)->m_left) {
+            return;
+        }
+        JoinController& self = **alive;
+        const swim::Node& before = std::as_const(*self.m_host).appNode().node();
+        self.m_settings.settings.keys = before.security().keyring.keys();
+        self.m_receivedCount = 0;
+        self.m_lastReceived = self.m_loop.now();
+        self.m_inboundUdpBlocked = false;
+        self.m_leaveAcked = false;
+        self.m_nameOwner.reset();
+        self.m_nameTaken = false;
+        self.m_unrefutable = false;
+        self.m_host.reset();
+        if (const base::Status status = self.makeHost(listen); !status) {
+            const auto onLost = self.m_hooks.onLost;
+            return onLost(status.error());
+        }
+        self.reportIdentity();
+        self.m_host->start();
+        self.joinIfReachable();
+        self.resumePendingJoin(std::nullopt);
+    });
+}
+
+/// The seeds, and whoever was alive when we last had company.
+void JoinController::join() {
+    if (m_nameWaitDeadline && m_loop.now() < *m_nameWaitDeadline) {
+        return;
+    }
+    if (!m_announced && (m_nameCheck.blocksJoin() || wouldMerge())) {
+        return;
+    }
+    if (!std::exchange(m_announced, true) && m_staleEntry) {
+        if (*m_staleEntry != m_address.address) {
+            return reviveStaleEntry();
+        }
+        // Whoever comes back where it was is the same member.
+        m_staleEntry.reset();
+    }
+    std::vector<std::string> all = m_seeds;
+    for (const std::string& known : m_lastKnown) {
+        if (std::find(all.begin(), all.end(), known) == all.end()) {
+            all.push_back(known);
+        }
+    }
+    m_host->joinSeeds(std::move(all));
+}
+
+void JoinController::joinIfReachable() {
+    if (m_inbound == InboundCheck::Passed || m_inbound == InboundCheck::Overridden) {
+        return join();
+    }
+    startInboundCheck();
+}
+
+void JoinController::startInboundCheck() {
+    if (m_inbound == InboundCheck::Unknown) {
+        m_inbound = InboundCheck::Pending;
+        m_inboundDeadline = m_loop.now() + kInboundCheckTimeout;
+        m_hooks.requestReverseProbes(kReverseProbeInterval);
+    }
+}
+
+void JoinController::onReverseProbe() {
+    if (m_inbound == InboundCheck::Pending || m_inbound == InboundCheck::Unreachable) {
+        finishInboundCheck(InboundCheck::Passed);
+    }
+}
+
+void JoinController::forceJoin() {
+    // Confirming the name does not override the other checks.
+    if (!isUnreachable() && m_nameCheck.refusal(m_loop.now())) {
+        m_nameCheck.confirm();
+        if (!m_announced) {
+            m_bound.port = m_settings.listen.front().port;
+            return restartNode(m_settings.listen);
+        }
+    }
+    finishInboundCheck(InboundCheck::Overridden);
+}
+
+void JoinController::finishInboundCheck(InboundCheck result) {
+    if (m_leaving || m_left) {
+        return;
+    }
+    const InboundCheck before = std::exchange(m_inbound, result);
+    if (result == InboundCheck::Overridden) {
+        m_refusal.reset();
+    }
+    if (before == InboundCheck::Pending || before == InboundCheck::Unreachable) {
+        m_hooks.requestReverseProbes(base::Duration(-1));
+    }
+    if (before == InboundCheck::Unreachable) {
+        m_bound.port = m_settings.listen.front().port;
+        return restartNode(m_settings.listen);
+    }
+    join();
+}
+
+void JoinController::onResume() {
+    if (m_inbound == InboundCheck::Pending) {
+        m_inboundDeadline = m_loop.now() + kInboundCheckTimeout;
+    } else if (m_inbound != InboundCheck::Unreachable && m_inbound != InboundCheck::Barred &&
+               !m_leaving && !m_left) {
+        join();
+    }
+}
+
+void JoinController::joinThrough(swim::CommandId id, std::vector<std::string> seeds,
+                                 bool allowsMerge) {
+    if (!m_settings.settings.autoStart) {
+        return m_host->command(id, swim::Join{std::move(seeds)});
+    }
+    if (m_pendingJoin) {
+        m_pendingJoin->deadline = m_loop.now();
+        resumePendingJoin(std::nullopt);
+    }
+    if (m_announced) {
+        m_nameCheck.reset();
+    }
+    m_pendingJoin = {id, std::move(seeds), allowsMerge, m_loop.now() + kPreJoinPollTimeout};
+    for (const std::string& seed : m_pendingJoin->seeds) {
+        m_hooks.fetch(seed);
+    }
+}
+
+void JoinController::resumePendingJoin(const std::optional<base::Endpoint>& owner) {
+    if (m_pendingJoin && owner) {
+        failPendingJoin(base::phrase("the name {0} is taken by {1}: join under another name",
+                                     m_settings.settings.name, owner->toString()));
+    } else if (m_pendingJoin && m_nameCheck.blocksJoin()) {
+        if (m_loop.now() >= m_pendingJoin->deadline) {
+            failPendingJoin(*m_nameCheck.refusal(base::Instant::max()));
+        }
+    } else if (auto waiting = std::exchange(m_pendingJoin, std::nullopt)) {
+        m_host->command(waiting->id, swim::Join{std::move(waiting->seeds)});
+    }
+}
+
+void JoinController::failPendingJoin(base::LocalizedText reason) {
+    const swim::CommandId id = std::exchange(m_pendingJoin, std::nullopt)->id;
+    m_hooks.onEvent(m_loop.now(), swim::Event(swim::CommandResult{
+                                      id, /*final=*/true, /*ok=*/false, std::move(reason), {}}));
+}
+
+bool JoinController::isForeignCluster(const poller::MemberView& view) const {
+    const swim::MemberTable& table = std::as_const(*m_host).appNode().node().table();
+    return livePeerCount() > 0 &&
+           isDisjointCluster(view, m_settings.settings.name, [&](const std::string& name) {
+               // Both sides of a split forget each other, and may be joined again.
+               return table.find(name) != swim::MemberTable::kNone ||
+                      (m_hooks.isKnown && m_hooks.isKnown(name));
+           });
+}
+
+void JoinController::compareSeeds(const poller::MemberView& view) {
+    const bool waited = m_seedClusters.isWaiting(m_loop.now());
+    m_seedClusters.handleView(view, m_settings.settings.name);
+    if (std::exchange(m_mergeBlocked, m_mergeBlocked && m_seedClusters.hasMultipleClusters()) &&
+        !m_mergeBlocked) {
+        // They have found each other without us.
+        m_refusal.reset();
+        m_inbound = InboundCheck::Unknown;
+        joinIfReachable();
+    } else if (waited && !m_seedClusters.isWaiting(m_loop.now()) &&
+               m_inbound == InboundCheck::Passed) {
+        join();
+    }
+}
+
+/// Whoever has to wait for a table is asked again by the next look.
+bool JoinController::wouldMerge() {
+    if (m_inbound == InboundCheck::Overridden) {
+        return false;
+    }
+    if (m_seedClusters.isWaiting(m_loop.now()) || !m_seedClusters.hasMultipleClusters()) {
+        return m_seedClusters.isWaiting(m_loop.now());
+    }
+    m_mergeBlocked = true;
+    m_refusal = base::phrase(
+        "These seeds are of several clusters that know nothing of each other, and joining would "
+        "make one of them. Join through the seeds of one; joining once more merges them.");
+    m_inbound = InboundCheck::Barred;
+    return true;
+}
+
+bool JoinController::leave(swim::CommandId id, const diagnosis::ClusterStatus& status) {
+    if (m_leaving || m_left) {
+        return false;
+    }
+    m_host->stopJoining();
+    m_leaving = id;
+    swim::Leave leave = kLeave;
+    // The cluster may list this name for another node or from an earlier leave. A leave intent
+    // would then remove that node, or be a second intent for the same leave (protocol.md 8.5).
+    leave.silent =
+        livePeerCount() > 0 && m_state.state().kind == events::ConnectionState::Kind::Refused;
+    // A node without seeds counts as announced from the start, even if every join was refused.
+    const bool hasSeeds = (!m_seeds.empty() || !m_lastKnown.empty()) && !m_nameCheck.blocksJoin();
+    const bool mayBeListed =
+        !m_state.isOutside() && ((m_announced && hasSeeds) || livePeerCount() > 0);
+    // Our node's table may name thousands who never were; and whoever never took us in is told
+    // nothing.
+    for (const diagnosis::MemberStatus& member : status.members) {
+        if (mayBeListed && leave.priorityPeers.size() < kMaxLastKnown && isRespondingPeer(member)) {
+            leave.priorityPeers.push_back(member.address());
+        }
+    }
+    // Whoever shares this computer hears it even when nobody else does.
+    std::stable_partition(leave.priorityPeers.begin(), leave.priorityPeers.end(),
+                          [this](const base::Endpoint& at) { return !isColocated(at.ip); });
+    m_host->command(id, std::move(leave));
+    return true;
+}
+
+void JoinController::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent event) {
+    const auto* swimEvent = std::get_if<swim::Event>(&event);
+    const auto* result = swimEvent ? std::get_if<swim::CommandResult>(swimEvent) : nullptr;
+    if (result && result->id == kMoveLeave) {
+        if (result->final) {
+            m_move = MovePhase::None;
+            m_staleEntry.reset();
+            restartNode(m_settings.listen);
+        }
+        return;
+    }
+    if (result && result->id == kConflictPing) {
+        m_nameTaken = m_nameOwner && result->ok;
+        return;
+    }
+    const auto* refuted = swimEvent ? std::get_if<swim::SelfRefuted>(swimEvent) : nullptr;
+    m_unrefutable = m_unrefutable || (refuted && refuted->incarnation == 0);
+    if (const auto* entry = swimEvent ? std::get_if<swim::NameTaken>(swimEvent) : nullptr) {
+        m_nameOwner =
+            entry->holder == base::Endpoint{} ? std::nullopt : std::optional(entry->holder);
+        m_nameTaken = false;
+    }
+    const auto* exchange = swimEvent ? std::get_if<swim::PushPullDone>(swimEvent) : nullptr;
+    const bool nodeHasLeft = std::as_const(*m_host).appNode().node().hasLeft();
+    m_leaveAcked = m_leaveAcked || (exchange && exchange->initiated && nodeHasLeft &&
+                                    !(m_hadRemotePeers && isColocated(exchange->peer.ip)));
+    if (result && result->final && m_leaving == result->id) {
+        // It took no time where there was nobody to tell.
+        if (m_leaveAcked || !result->elapsed) {
+            return finishLeave(*result);
+        }
+        m_leaveResult = *result;
+        m_loop.after(kLeaveAckTimeout, [weak = std::weak_ptr<JoinController*>(m_alive)] {
+            if (const auto alive = weak.lock(); alive && (*alive)->m_leaveResult) {
+                (*alive)->finishLeave(*std::exchange((*alive)->m_leaveResult, std::nullopt));
+            }
+        });
+        return;
+    }
+    if (m_leaveAcked && m_leaveResult) {
+        finishLeave(*std::exchange(m_leaveResult, std::nullopt));
+    }
+    if (const auto* arrived = std::get_if<swim::JoinedBatch>(swimEvent)) {
+        for (const swim::Member& member : arrived->members) {
+            if (const auto warning = m_warnings.onMember(member)) {
+                reportNotice(SessionNotice::Severity::Warning, *warning);
+            }
+        }
+    }
+    if (const auto warning = swimEvent ? m_warnings.onEvent(*swimEvent) : std::nullopt) {
+        reportNotice(SessionNotice::Severity::Warning, *warning);
+    }
+    m_hooks.onEvent(now, std::move(event));
+}
+
+/// What was sent is told by the node; that it was heard, only by somebody's answer.
+void JoinController::finishLeave(swim::CommandResult result) {
+    m_leaving.reset();
+    m_left = true;
+    // Without a network everybody has long been dead for our node, and we are so for them.
+    const bool cutOff = !isOnline() && !m_state.isOutside();
+    m_leaveUnacked = !m_leaveAcked && (result.elapsed || cutOff);
+    if (m_leaveUnacked) {
+        result.ok = false;
+        result.text =
+            !isOnline()
+                ? base::phrase(
+                      "This computer has no network, so nobody was told that we leave: the "
+                      "others see us fail.")
+                : base::phrase("Nobody answered our goodbye, so the others may see us fail.");
+    }
+    m_hooks.onEvent(m_loop.now(), swim::Event(std::move(result)));
+}
+
+void JoinController::onSeedResult(bool failed, const base::LocalizedText& text) {
+    if (failed) {
+        m_seedFailure.reason = text;
+        m_seedDiagnoser.diagnose(m_seeds, m_hooks.diagnoseSeed);
+        return;
+    }
+    m_seedFailure = {};
+    m_refusal.reset();
+    reportNotice(SessionNotice::Severity::Info, text);
+}
+
+/// A seed that fails is told about once for each reason, however often it is asked again.
+void JoinController::onSeedsDiagnosed(const diagnosis::EndpointDiagnoses& findings) {
+    // Others may have found us while the seeds were examined.
+    if ((m_seedFailure.reason.empty() && m_announced) || livePeerCount() > 0) {
+        return;
+    }
+    // The watcher that examined them has the keys that our node has now.
+    const auto& keys = std::as_const(*m_host).appNode().node().security().keyring.keys();
+    for (const diagnosis::EndpointDiagnosis& finding : findings) {
+        if (finding.key && *finding.key < keys.size()) {
+            // The seeds are asked again soon, and read this one.
+            m_host->command(kSwitchKey, swim::KeyUse{keys[*finding.key]});
+            if (!m_announced) {
+                m_earliestJoin = m_loop.now() + kPreJoinPollTimeout;
+                m_needsPoll = true;
+            }
+            return reportNotice(SessionNotice::Severity::Warning,
+                                base::phrase("{0} We go on with that key.", finding.text));
+        }
+    }
+    if (!m_announced) {
+        return;
+    }
+    const auto barrier = std::find_if(findings.begin(), findings.end(), diagnosis::preventsJoin);
+    m_refusal = barrier == findings.end()
+                    ? std::nullopt
+                    : std::optional(base::phrase("{0} {1}", barrier->text, barrier->advice));
+    const auto* worst = findings.empty() ? nullptr : &diagnosis::worstDiagnosis(findings);
+    const bool explained = worst != nullptr && !worst->healthy();
+    base::LocalizedText text =
+        explained
+            ? base::phrase("Still alone, and asking again: {0} {1}", worst->text, worst->advice)
+            : base::phrase("Still alone, and asking again: {0}.", m_seedFailure.reason.phrase());
+    if (text == m_seedFailure.lastNotice) {
+        return;
+    }
+    m_seedFailure.lastNotice = text;
+    if (explained) {
+        m_hooks.report(events::EndpointDiagnosed{0, *worst});
+    }
+    reportNotice(SessionNotice::Severity::Warning, std::move(text));
+}
+
+bool JoinController::isRespondingPeer(const diagnosis::MemberStatus& member) const {
+    return member.verdict() == diagnosis::Verdict::Alive && member.lastResponse() &&
+           member.name() != m_settings.settings.name;
+}
+
+void JoinController::addKnownPeers(const diagnosis::ClusterStatus& status) {
+    for (const diagnosis::MemberStatus& member : status.members) {
+        if (m_lastKnown.size() < kMaxLastKnown && isRespondingPeer(member)) {
+            m_lastKnown.push_back(member.address().toString());
+        }
+    }
+}
+
+void JoinController::rememberPeers() {
+    const swim::MemberTable& table = std::as_const(*m_host).appNode().node().table();
+    std::vector<std::string> alive;
+    for (const swim::Slot row : table.order()) {
+        if (alive.size() == kMaxLastKnown) {
+            break;
+        }
+        if (table.state(row) == swim::State::Alive && table.name(row) != m_settings.settings.name) {
+            const base::Endpoint address = table.identity(row).address();
+            alive.push_back(address.toString());
+            m_hadRemotePeers = m_hadRemotePeers || !isColocated(address.ip);
+        }
+    }
+    if (!alive.empty()) {
+        m_lastKnown = std::move(alive);
+    }
+}
+
+std::size_t JoinController::livePeerCount() const {
+    const auto census = std::as_const(*m_host).appNode().node().countByState();
+    const std::size_t alive = census[static_cast<std::size_t>(swim::State::Alive)];
+    const std::size_t peers = alive - std::min<std::size_t>(alive, 1);
+    if (!m_hadRemotePeers || peers > kMaxColocatedNodes) {
+        return peers;
+    }
+    const swim::MemberTable& table = std::as_const(*m_host).appNode().node().table();
+    const auto& rows = table.order();
+    return static_cast<std::size_t>(std::count_if(rows.begin(), rows.end(), [&](swim::Slot row) {
+        return table.state(row) == swim::State::Alive &&
+               table.name(row) != m_settings.settings.name &&
+               !isColocated(table.identity(row).address().ip);
+    }));
+}
+
+bool JoinController::isColocated(const base::IpAddress& ip) const {
+    return ip.isLoopback() || ip == m_address.address.ip ||
+           isLocalAddress(interfaceAddresses(), ip);
+}
+
+bool JoinController::isOnline() const {
+    const base::IpAddress& self = m_address.address.ip;
+    if (self.isLoopback()) {
+        return true;
+    }
+    const std::vector<base::IpAddress> interfaces = interfaceAddresses();
+    // A cable alone gives every interface an address that reaches no further than it.
+    return std::any_of(interfaces.begin(), interfaces.end(), [&self](const base::IpAddress& ip) {
+        return !ip.isLoopback() && (!ip.isLinkLocal() || self.isLinkLocal());
+    });
+}
+
+JoinInputs JoinController::collectInputs(const diagnosis::ClusterStatus& status) const {
+    JoinInputs inputs;
+    inputs.online = isOnline();
+    inputs.leaving = m_leaving.has_value();
+    inputs.left = m_left;
+    inputs.leaveUnacked = m_leaveUnacked;
+    inputs.hasSeeds = !m_seeds.empty() || !m_lastKnown.empty();
+    inputs.livePeers = livePeerCount();
+    inputs.onlyColocatedPeers =
+        inputs.livePeers == 0 && std::as_const(*m_host).appNode().node().liveCount() > 1;
+    inputs.name = m_settings.settings.name;
+    inputs.conflictAddress = m_nameOwner;
+    inputs.nameTaken = m_nameTaken;
+    inputs.address = m_address.address.toString();
+    inputs.unrefutable = m_unrefutable;
+    inputs.checkingInbound = m_inbound == InboundCheck::Pending;
+    inputs.inboundBlocked = m_inbound == InboundCheck::Unreachable;
+    const auto nameRefusal = m_announced ? std::nullopt : m_nameCheck.refusal(m_loop.now());
+    inputs.refusal = nameRefusal ? nameRefusal : m_refusal;
+    const diagnosis::ViewMatrix& views = status.matrix;
+    const auto own = views.findMember(m_settings.settings.name);
+    for (std::size_t i = 0; i < views.observers().size(); ++i) {
+        if (!views.isResponding(i) || views.observers()[i] == m_settings.settings.name) {
+            continue;
+        }
+        ++inputs.observers;
+        const poller::ViewRow* row = own ? views.row(*own, i) : nullptr;
+        inputs.markedDeadBy += row && row->state == poller::ReportedState::Dead ? 1 : 0;
+        if (row && row->state == poller::ReportedState::Suspect &&
+            row->identity->address().isSameAddress(m_address.address)) {
+            ++inputs.suspectedBy;
+            inputs.suspectedIncarnation = std::max(inputs.suspectedIncarnation, row->incarnation);
+        }
+        if (row && row->state == poller::ReportedState::Alive) {
+            const base::Endpoint address = row->identity->address();
+            const bool here = address.isSameAddress(m_address.address);
+            inputs.listedBy += here ? 1 : 0;
+            inputs.conflictAddress = here ? inputs.conflictAddress : std::optional(address);
+        }
+    }
+    if (inputs.observers > 0 && inputs.listedBy == 0) {
+        const auto product =
+            std::find_if(status.members.begin(), status.members.end(), [](const auto& member) {
+                return !member.isSwimscope() && !member.role()->product.empty();
+            });
+        inputs.product = product == status.members.end() ? "" : (*product).role()->product;
+    }
+    return inputs;
+}
+
+void JoinController::tick(const diagnosis::ClusterStatus& status) {
+    if (const base::Status started = m_host->startFallbackResponder(); !started) {
+        reportNotice(SessionNotice::Severity::Warning, started.error().phrase());
+    }
+    const JoinInputs inputs = collectInputs(status);
+    if (inputs.livePeers > 0) {
+        rememberPeers();
+    }
+    if (auto state = m_state.update(m_loop.now(), inputs)) {
+        m_hooks.report(*std::move(state));
+    }
+    if (inputs.leaving || inputs.left) {
+        return;
+    }
+    if (m_pendingJoin && m_loop.now() >= m_pendingJoin->deadline) {
+        resumePendingJoin(std::nullopt);
+    }
+    if (std::exchange(m_needsPoll, false)) {
+        m_hooks.fetch({});
+    }
+    if (m_move == MovePhase::None && inputs.conflictAddress &&
+        isAlternateLocalAddress(*inputs.conflictAddress)) {
+        m_listedAddress = inputs.conflictAddress;
+        reportNotice(
+            SessionNotice::Severity::Info,
+            base::phrase("Members know us at {0}, another address of this computer: we go on "
+                         "under that one.",
+                         m_listedAddress->toString()));
+        return restartNode(m_settings.listen);
+    }
+    if (!m_announced && m_nameCheck.isTakenAt({m_address.address.ip, m_bound.port})) {
+        // Agents reconnect to a failed member's address and would add the local node there.
+        m_bound.port = 0;
+        return restartNode(m_settings.listen);
+    }
+    pingRespondingPeers(status, inputs);
+    resetIfIsolated(inputs);
+    pollUntilListed();
+    const bool hasLivePeers = inputs.livePeers > 0;
+    if (hasLivePeers && !m_announced) {
+        // Somebody looked for an earlier node at this address and took us in before we asked.
+        startInboundCheck();
+    }
+    if (m_inbound == InboundCheck::Pending && m_loop.now() >= m_inboundDeadline) {
+        m_inbound = InboundCheck::Unreachable;
+        // One of them each second, for as long as it takes.
+        m_hooks.requestReverseProbes(status.members.size() * kReverseProbeInterval);
+        hasLivePeers ? leaveAndRejoin() : restartNode(m_settings.listen);
+    }
+    const bool mayJoin = m_inbound != InboundCheck::Pending &&
+                         m_inbound != InboundCheck::Unreachable &&
+                         m_inbound != InboundCheck::Barred;
+    if (!hasLivePeers && inputs.hasSeeds && mayJoin && !m_host->isJoining() &&
+        m_loop.now() >= m_earliestJoin) {
+        join();
+    }
+    handleAddressChange(hasLivePeers);
+    pingNameOwner();
+}
+
+void JoinController::storeMetadata(const LiveSettings& settings) {
+    m_settings.settings.tags = settings.tags;
+    m_settings.settings.meta = settings.meta;
+}
+
+namespace {
+
+/// Acks and gossip: our own watcher pings our node too, and sends neither.
+std::uint64_t countReceived(const swim::Counters& counters) {
+    using wire::MessageType;
+    std::uint64_t received = 0;
+    for (const auto type : {MessageType::Ack, MessageType::Suspect, MessageType::Alive,
+                            MessageType::Dead, MessageType::User}) {
+        received += counters.messages[static_cast<std::size_t>(type)];
+    }
+    return received;
+}
+
+}  // namespace
+
+/// Where most members are gone, all probes of our node may go to those. Its silence then says
+/// nothing of our own network until somebody was pinged who is known to be there.
+void JoinController::pingRespondingPeers(const diagnosis::ClusterStatus& status,
+                                         const JoinInputs& inputs) {
+    const swim::Node& node = std::as_const(*m_host).appNode().node();
+    const base::Duration quiet =
+        std::max<base::Duration>(kIsolationTimeout / 2, 2 * node.options().probeInterval);
+    if (inputs.listedBy == 0 || node.liveCount() <= 2 * (inputs.observers + 1) ||
+        countReceived(node.counters()) != m_receivedCount ||
+        m_loop.now() < m_lastReceived + quiet) {
+        return;
+    }
+    std::uint32_t remaining = kSilencePingCount;
+    for (const diagnosis::MemberStatus& member : status.members) {
+        const swim::Slot row = isRespondingPeer(member) && !member.nodeVerdict().indirect
+                                   ? node.table().find(member.name())
+                                   : swim::MemberTable::kNone;
+        if (row != swim::MemberTable::kNone && node.table().state(row) == swim::State::Alive) {
+            m_host->command(/*id=*/0, swim::SendPing{std::string(member.name())});
+            if (--remaining == 0) {
+                return;
+            }
+        }
+    }
+}
+
+void JoinController::resetIfIsolated(const JoinInputs& inputs) {
+    const swim::Node& node = std::as_const(*m_host).appNode().node();
+    const std::uint64_t received = countReceived(node.counters());
+    // Nobody owes a word to whom nobody lists yet.
+    if (received != m_receivedCount || (received == 0 && inputs.listedBy == 0)) {
+        m_receivedCount = received;
+        m_lastReceived = m_loop.now();
+        m_inboundUdpBlocked = false;
+        return;
+    }
+    const auto census = node.countByState();
+    const std::uint64_t liveCount = census[static_cast<std::size_t>(swim::State::Alive)] +
+                                    census[static_cast<std::size_t>(swim::State::Suspect)];
+    const base::Duration timeout =
+        std::max<base::Duration>(kIsolationTimeout, 3 * node.options().probeInterval);
+    // Whether tables still come decides what the silence means, and no round may be due in time.
+    const base::Instant halfway = m_lastReceived + timeout / 2;
+    if (inputs.livePeers > 0 && m_loop.now() > halfway &&
+        std::max(m_lastPolled, m_lastSilencePoll) <= halfway) {
+        m_lastSilencePoll = m_loop.now();
+        m_hooks.fetch({});
+    }
+    if (m_move == MovePhase::Leaving || m_loop.now() < m_lastReceived + timeout) {
+        return;
+    }
+    // Where tables come all the same only datagrams are lost.
+    const bool pollsSucceed = m_lastPolled > halfway;
+    m_inboundUdpBlocked = inputs.livePeers > 0 && inputs.listedBy + inputs.suspectedBy > 0 &&
+                          (pollsSucceed || m_inboundUdpBlocked);
+    const swim::Slot self = node.table().find(m_settings.settings.name);
+    if (m_inboundUdpBlocked && inputs.suspectedBy > 0 && self != swim::MemberTable::kNone &&
+        node.table().incarnation(self) == inputs.suspectedIncarnation) {
+        // No datagram tells our node of the suspicion, and none would carry its refutation.
+        swim::UpdateNode refutation;
+        refutation.pushPulls = swim::kAnnouncingPushPulls;
+        m_host->command(/*id=*/0, refutation);
+    }
+    // Whom others list is pinged over streams, and accuses nobody. Of a single other nobody is
+    // told, and who was never heard is kept out by something else.
+    if (m_inboundUdpBlocked || received == 0 || liveCount < 3) {
+        return;
+    }
+    if (m_inbound != InboundCheck::Overridden) {
+        // Members are to show that their datagrams arrive before we join.
+        m_inbound = pollsSucceed ? InboundCheck::Unknown : InboundCheck::Passed;
+    }
+    m_lastReceived = m_loop.now();
+    reportNotice(
+        SessionNotice::Severity::Info,
+        base::phrase("We hear nobody any more: we join anew, and accuse nobody when we are "
+                     "back."));
+    restartNode(m_settings.listen);
+}
+
+void JoinController::pollUntilListed() {
+    if (m_state.state().kind != events::ConnectionState::Kind::Joining || livePeerCount() == 0) {
+        m_listingPollDelay = {};
+        return;
+    }
+    const bool waiting = m_listingPollDelay > base::Duration::zero();
+    if (waiting && m_loop.now() < m_nextListingPoll) {
+        return;
+    }
+    if (waiting) {
+        m_hooks.fetch({});
+    }
+    m_listingPollDelay = waiting ? 2 * m_listingPollDelay : kListingPollDelay;
+    m_nextListingPoll = m_loop.now() + m_listingPollDelay;
+}
+
+void JoinController::pingNameOwner() {
+    if (m_nameOwner) {
+        m_host->command(kConflictPing, swim::SendPing{m_settings.settings.name, m_nameOwner});
+    }
+}
+
+void JoinController::reviveStaleEntry() {
+    m_move = MovePhase::Reviving;
+    m_moveStart = m_loop.now();
+    m_address.address = *m_staleEntry;
+    reportNotice(
+        SessionNotice::Severity::Info,
+        base::phrase("Nobody heard the goodbye of our last node at {0}: we say it first, and "
+                     "then join.",
+                     m_staleEntry->toString()));
+    restartNode(m_settings.listen);
+}
+
+/// It comes at once, because they ping us there in vain. That others are alive for us says too
+/// little: after a sleep it is what we knew before.
+void JoinController::leaveOnceRevived(bool hasLivePeers) {
+    if (m_move == MovePhase::Reviving &&
+        ((hasLivePeers && !m_host->isJoining()) || m_loop.now() > *m_moveStart + kReviveTimeout)) {
+        leaveAndRejoin();
+    }
+}
+
+void JoinController::handleAddressChange(bool hasLivePeers) {
+    if (m_move != MovePhase::None && m_staleEntry) {
+        return leaveOnceRevived(hasLivePeers);
+    }
+    if (m_settings.advertise || !m_bound.ip.isUnspecified() ||
+        isLocalAddress(interfaceAddresses(), m_address.address.ip)) {
+        m_move = m_move == MovePhase::Reviving ? MovePhase::None : m_move;
+        return;
+    }
+    const AddressChoice now = selectAddress();
+    if (now.address.ip.isLoopback()) {
+        return;
+    }
+    if (m_move == MovePhase::None) {
+        m_move = MovePhase::Reviving;
+        m_moveStart = m_loop.now();
+        reportNotice(SessionNotice::Severity::Info,
+                     base::phrase("This computer has moved from {0} to {1}: we leave under the old "
+                                  "address and join under the new one.",
+                                  m_address.address.toString(), now.address.toString()));
+        join();
+    } else {
+        leaveOnceRevived(hasLivePeers);
+    }
+}
+
+void JoinController::leaveAndRejoin() {
+    m_move = MovePhase::Leaving;
+    m_host->stopJoining();
+    m_host->command(kMoveLeave, kLeave);
+}
+
+void JoinController::reportNotice(SessionNotice::Severity severity, base::LocalizedText text) {
+    m_hooks.report(SessionNotice{severity, std::move(text)});
+}
+
+events::PayloadLimitsByKind JoinController::payloadLimits() const {
+    const apps::AppNode& appNode = std::as_const(*m_host).appNode();
+    const swim::PayloadLimits limits = appNode.node().payloadLimits();
+    return {limits, appNode.protocol().payloadLimit(limits, "application/octet-stream")};
+}
+
+void JoinController::checkWarnings(const swim::Counters& counters) {
+    if (const auto warning = m_warnings.onMetrics(counters, m_host->datagramsLost())) {
+        reportNotice(SessionNotice::Severity::Warning, *warning);
+    }
+}
+
+}  // namespace swimscope::session

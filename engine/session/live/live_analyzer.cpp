@@ -1,0 +1,123 @@
+#include "engine/session/live/live_analyzer.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/session/limits.h"
+
+namespace swimscope::session {
+
+LiveAnalyzer::LiveAnalyzer(net::Loop& loop, const std::string& file, EventHandler onEvent)
+    : m_loop(loop),
+      m_file(file),
+      m_report(std::move(onEvent)),
+      m_status(std::make_shared<const diagnosis::ClusterStatus>()),
+      m_clocks(readClocks(loop.now())) {}
+
+void LiveAnalyzer::start() {
+    m_analyzer.syncWallClock(m_loop.now(), std::chrono::system_clock::now());
+    restore();
+    // The watcher asks at once whom an earlier start knew.
+    evaluate();
+}
+
+void LiveAnalyzer::restore() {
+    const auto members = m_file.read();
+    if (!members) {
+        m_report(events::SessionNotice{events::SessionNotice::Severity::Warning,
+                                       members.error().phrase()});
+    } else if (!members->empty()) {
+        m_analyzer.restore(m_loop.now(), *members);
+    }
+}
+
+bool LiveAnalyzer::acknowledge(const std::string& member, bool acknowledged) {
+    const bool accepted = m_analyzer.acknowledge(member, acknowledged);
+    evaluate();
+    return accepted;
+}
+
+void LiveAnalyzer::scheduleEvaluation() {
+    if (std::exchange(m_scheduled, true)) {
+        return;
+    }
+    m_loop.after(std::clamp(kEvaluateDelayFactor * m_evaluationTime, m_delay, kMaxEvaluateDelay),
+                 [weak = std::weak_ptr<LiveAnalyzer*>(m_alive)] {
+                     if (const auto alive = weak.lock()) {
+                         (*alive)->evaluate();
+                     }
+                 });
+}
+
+void LiveAnalyzer::evaluate() {
+    m_scheduled = false;
+    if (m_closed) {
+        return;
+    }
+    const base::Duration before = threadCpuTime();
+    diagnosis::ClusterStatusRef status = m_analyzer.evaluate(syncClocks(m_loop.now()));
+    std::vector<diagnosis::Change> changes = m_analyzer.takeChanges();
+    std::vector<diagnosis::SuspectedNode> suspicions = m_analyzer.takeSuspectedNodes();
+    const bool idle = std::exchange(m_changed, false) && changes.empty() && suspicions.empty();
+    m_delay = idle ? std::min(2 * m_delay, kTickInterval) : kEvaluateDelay;
+    for (diagnosis::Change& change : changes) {
+        m_report(std::move(change));
+    }
+    for (diagnosis::SuspectedNode& suspicion : suspicions) {
+        m_report(std::move(suspicion));
+    }
+    if (status != m_status) {
+        m_status = std::move(status);
+        m_report(events::StatusUpdated{m_status});
+    }
+    m_evaluationTime = threadCpuTime() - before;
+}
+
+void LiveAnalyzer::tick() {
+    if (m_closed) {
+        return;
+    }
+    if (!m_status->headline.healthy) {
+        scheduleEvaluation();
+    } else if (m_loop.now() >= m_status->at + kHealthyInterval) {
+        // Where all is well, only that somebody does not answer for long can follow from silence.
+        evaluate();
+    }
+    if (m_loop.now() - m_lastSave >= kSaveInterval) {
+        m_lastSave = m_loop.now();
+        save();
+    }
+}
+
+base::Instant LiveAnalyzer::syncClocks(base::Instant now) {
+    m_now = std::max(m_now, now);
+    const ClockReading reading = readClocks(m_now);
+    if (m_clocks.detectSuspend(reading)) {
+        m_analyzer.handleWakeUp(m_now);
+    }
+    if (m_clocks.detectWallClockJump(reading)) {
+        m_analyzer.syncWallClock(m_now, reading.wall);
+    }
+    return m_now;
+}
+
+void LiveAnalyzer::close() {
+    if (!m_closed) {
+        evaluate();
+        save();
+        m_closed = true;
+    }
+}
+
+void LiveAnalyzer::save() {
+    if (!m_file.isEnabled()) {
+        return;
+    }
+    const base::Status written = m_file.write(m_analyzer.save());
+    if (!written && !std::exchange(m_writeFailed, true)) {
+        m_report(events::SessionNotice{events::SessionNotice::Severity::Warning,
+                                       written.error().phrase()});
+    }
+}
+
+}  // namespace swimscope::session

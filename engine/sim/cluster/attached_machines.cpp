@@ -1,0 +1,61 @@
+#include "engine/sim/cluster/attached_machines.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace swimscope::sim {
+
+HostId AttachedMachines::add(io::StateMachine& machine, const base::Endpoint& address,
+                             std::function<void()> onOutput) {
+    const auto id = static_cast<HostId>(kFirstAttachedId + m_attachments.size());
+    Attachment attachment;
+    attachment.machine = &machine;
+    attachment.address = address;
+    attachment.onOutput = std::move(onOutput);
+    m_attachments.push_back(std::move(attachment));
+    m_transport.network().attach(id, address);
+    drainActions(id);
+    return id;
+}
+
+void AttachedMachines::drainActions(HostId id) {
+    io::StateMachine& machine = *at(id).machine;
+    std::vector<io::Action> actions;
+    machine.takeActions(actions);
+    for (io::Action& action : actions) {
+        m_transport.perform(id, action);
+    }
+    Attachment& attachment = at(id);
+    const auto due = machine.deadline();
+    if (due && (attachment.armedSequence == 0 || *due < attachment.armedAt)) {
+        attachment.armedAt = std::max(*due, m_clock.now());
+        attachment.armedSequence =
+            m_clock.scheduler().schedule(attachment.armedAt, ScheduledKind::Deadline, id);
+    }
+    if (attachment.onOutput) {
+        const auto onOutput = attachment.onOutput;
+        onOutput();
+    }
+}
+
+void AttachedMachines::deliver(HostId id, Input input) {
+    dispatchInput(*at(id).machine, m_clock.now(), input);
+    drainActions(id);
+}
+
+void AttachedMachines::datagramFailed(HostId id, const base::Endpoint& to,
+                                      const io::NetworkError& error) {
+    at(id).machine->datagramFailed(m_clock.now(), to, error);
+    drainActions(id);
+}
+
+void AttachedMachines::expire(HostId id, std::uint64_t sequence) {
+    Attachment& attachment = at(id);
+    if (attachment.armedSequence == sequence) {
+        attachment.armedSequence = 0;
+        attachment.machine->expire(m_clock.now());
+        drainActions(id);
+    }
+}
+
+}  // namespace swimscope::sim

@@ -1,0 +1,308 @@
+#include "engine/sim/cluster/host_manager.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/sim/limits.h"
+#include "engine/swim/membership/member_table.h"
+
+namespace swimscope::sim {
+
+namespace {
+
+/// How the seeds of processes follow from the cluster's, far apart from each other.
+std::uint64_t processSeed(std::uint64_t seed, HostId host, std::uint32_t generation) {
+    base::Random random(seed ^ (std::uint64_t{host} << 32) ^
+                        (std::uint64_t{generation} * 0x9e3779b9u));
+    return random.next();
+}
+
+}  // namespace
+
+HostManager::HostManager(const ClusterOptions& options, VirtualClock& clock,
+                         VirtualTransport& transport, RunMonitor& monitor, GroundTruth& truth,
+                         base::Random& random)
+    : m_options(options),
+      m_clock(clock),
+      m_transport(transport),
+      m_monitor(monitor),
+      m_truth(truth),
+      m_random(random),
+      m_pools(std::make_shared<swim::SharedPools>(swim::IdentityPool::Retention::Always)),
+      m_runner(clock, transport, monitor, random, *m_pools, *this) {
+    m_pools->exchangesTables = options.exchangesTables;
+}
+
+void HostManager::start() {
+    for (std::size_t i = 0; i < std::min(m_options.nodes, kMaxHosts); ++i) {
+        static_cast<void>(addHost({}, {}));
+    }
+    if (m_options.converged) {
+        startConverged();
+    } else {
+        startCold();
+    }
+}
+
+Host& HostManager::createProcess(HostId id) {
+    Host& host = at(id);
+    m_transport.network().attach(id, host.address());
+    host.boot(processSeed(m_options.seed, id, host.generation() + 1), m_pools);
+    m_truth.host(id).markStarted();
+    m_truth.host(id).nodeName = host.config().nodeName;
+    m_truth.hasRenamedNodes = m_truth.hasRenamedNodes || !host.config().nodeName.empty();
+    return host;
+}
+
+void HostManager::startCold() {
+    const auto count = static_cast<std::int64_t>(m_hosts.size());
+    for (std::int64_t i = 0; i < count; ++i) {
+        const auto id = static_cast<HostId>(i + 1);
+        m_clock.at(m_clock.now() + m_options.joinSpread * i / count, [this, id] {
+            boot(id);
+            if (id > 1) {
+                command(id, swim::Join{{m_hosts.front()->address().toString()}}, kInternalJoinId);
+            }
+        });
+    }
+}
+
+void HostManager::startConverged() {
+    swim::MemberTable allMembers(m_pools);
+    for (const auto& item : m_hosts) {
+        const Host& host = *item;
+        const swim::IdentityView identity{host.name(), host.address(), host.config().meta,
+                                          host.config().options.versions};
+        allMembers.insert(identity, /*incarnation=*/1, swim::State::Alive, m_clock.now(), m_random);
+    }
+    for (const auto& item : m_hosts) {
+        Host& host = *item;
+        createProcess(host.id());
+        m_monitor.agreement().addConvergedParticipant(host.id(), host.name());
+        for (std::size_t i = 0; m_options.agents && i < m_hosts.size(); ++i) {
+            host.application().agent->addMember(m_hosts[i]->name());
+        }
+        host.node().start(m_clock.now(), allMembers);
+        m_runner.drain(host);
+    }
+    m_monitor.agreement().markConverged(m_clock.now());
+}
+
+void HostManager::onFaultApplied(const Fault& fault) {
+    m_monitor.onFaultApplied(m_clock.now(), fault);
+}
+
+base::Result<HostId> HostManager::addHost(const std::string& name, const std::string& nodeName) {
+    if (m_hosts.size() >= kMaxHosts) {
+        return base::Error{base::phrase("a cluster has at most {0} hosts", kMaxHosts)};
+    }
+    const auto id = static_cast<HostId>(m_hosts.size() + 1);
+    HostConfig plan;
+    plan.name = name.empty() ? defaultHostName(id) : name;
+    plan.nodeName = nodeName;
+    plan.options = m_options.optionsFor(id);
+    plan.secrets = m_options.secrets;
+    plan.agent = m_options.agents;
+    if (m_options.meta) {
+        plan.meta = m_options.meta(id);
+    }
+    m_truth.add(plan.name);
+    m_monitor.agreement().addHost();
+    m_hosts.push_back(
+        std::make_unique<Host>(id, std::move(plan), makeSimAddress(++m_lastAddressNumber)));
+    return id;
+}
+
+base::Status HostManager::prepareRestart(const Restart& restart) {
+    Host& host = at(restart.host);
+    if (restart.newAddress) {
+        m_transport.network().detach(host.address());
+        host.moveTo(makeSimAddress(++m_lastAddressNumber));
+    }
+    if (restart.meta) {
+        host.application().meta = *restart.meta;
+    }
+    host.setIdentity(restart.nodeName, restart.advertiseAddress);
+    return {};
+}
+
+void HostManager::boot(HostId id) {
+    Host& host = createProcess(id);
+    m_monitor.agreement().addParticipant(id, host.name(), m_clock.now());
+    m_monitor.onBoot(m_clock.now(), id);
+    host.node().start(m_clock.now());
+    m_runner.drain(host);
+}
+
+void HostManager::terminate(HostId id) {
+    Host& host = at(id);
+    // While it still counts as running, so that its streams can say goodbye.
+    m_transport.streams().processEnded(m_clock.now(), id);
+    host.halt();
+    m_truth.host(id).markStopped(m_clock.now());
+    m_monitor.agreement().removeParticipant(id, m_clock.now());
+}
+
+void HostManager::joinAnyPeer(HostId id) {
+    std::vector<HostId> peers;
+    for (const auto& item : m_hosts) {
+        const Host& other = *item;
+        if (other.id() != id && other.running() && !other.leaving()) {
+            peers.push_back(other.id());
+        }
+    }
+    if (!peers.empty()) {
+        const HostId seed = peers[m_random.below(peers.size())];
+        command(id, swim::Join{{at(seed).address().toString()}}, kInternalJoinId);
+    }
+}
+
+void HostManager::command(HostId id, swim::Command command, swim::CommandId commandId) {
+    Host& host = at(id);
+    if (host.running()) {
+        host.node().command(m_clock.now(), commandId, std::move(command));
+        m_runner.drain(host);
+    }
+}
+
+void HostManager::setPaused(HostId id, bool paused) {
+    Host& host = at(id);
+    if (host.paused() == paused) {
+        return;
+    }
+    host.setPaused(paused);
+    m_truth.host(id).paused = paused;
+    if (!paused) {
+        m_runner.processInbox(host);
+        m_runner.expire(host);
+    }
+}
+
+void HostManager::setInputDelay(HostId id, const Latency& delay) {
+    at(id).setInputDelay(delay);
+    m_runner.processInbox(at(id));
+}
+
+void HostManager::setBlocked(HostId id, bool blocked) {
+    Host& host = at(id);
+    if (host.blocked() == blocked) {
+        return;
+    }
+    host.setBlocked(blocked);
+    if (!blocked) {
+        std::vector<io::Action> actions;
+        actions.swap(host.outbox());
+        for (io::Action& action : actions) {
+            m_transport.perform(id, action);
+        }
+        m_runner.processInbox(host);
+    }
+}
+
+void HostManager::setLeaving(HostId id) {
+    at(id).setLeaving();
+    m_truth.host(id).leaving = true;
+    m_monitor.agreement().removeParticipant(id, m_clock.now());
+}
+
+void HostManager::disable(HostId id, Disable::Part part) {
+    Host& host = at(id);
+    const bool wasStalled = areTimersStalled(host);
+    host.disabled = part;
+    if (wasStalled && !areTimersStalled(host)) {
+        m_runner.expire(host);
+    }
+}
+
+void HostManager::heal(HostId id) {
+    Host& host = at(id);
+    host.setInputDelay({});
+    setBlocked(id, false);
+    if (host.running()) {
+        setPaused(id, false);
+        disable(id, Disable::Part::None);
+        m_runner.processInbox(host);
+    }
+}
+
+base::Status HostManager::setMeta(HostId id, const base::Bytes& meta) {
+    at(id).application().meta = meta;
+    return {};
+}
+
+base::Result<swim::Broadcast> HostManager::encodeBroadcast(const BroadcastText& broadcast) {
+    m_broadcastRelays[broadcast.bytes] = {broadcast.host};
+    return swim::Broadcast{broadcast.bytes};
+}
+
+base::Status HostManager::dropMessage(std::uint64_t serial) {
+    return m_transport.dropMessage(serial);
+}
+
+base::Status HostManager::delayMessage(std::uint64_t serial, base::Duration delay) {
+    return m_transport.delayMessage(serial, delay);
+}
+
+void HostManager::schedule(base::Duration delay, std::function<void()> callback) {
+    m_clock.at(m_clock.now() + delay, std::move(callback));
+}
+
+void HostManager::onNodeEvent(Host& host, swim::Event& event) {
+    if (auto& agent = host.application().agent) {
+        agent->handleEvent(event);
+        // Serf tells that it leaves before memberlist does, so that a suspicion on the way out is
+        // no failure to whoever could hear it.
+        if (const auto* died = std::get_if<swim::Died>(&event)) {
+            const HostId deadHost = m_truth.find(died->member.name());
+            if (deadHost != kNoHost && m_truth.host(deadHost).leaving &&
+                m_transport.network().canReach(deadHost, host.id())) {
+                agent->markLeft(std::string(died->member.name()));
+            }
+        }
+    }
+    m_monitor.recordEvent(m_clock.now(), host.id(), event);
+    if (const auto* message = std::get_if<swim::MessageReceived>(&event);
+        message != nullptr && !m_broadcastRelays.empty()) {
+        relayBroadcast(host.id(), *message);
+    }
+    if (const auto* result = std::get_if<swim::CommandResult>(&event);
+        result != nullptr && result->id >= kInternalCommandId) {
+        return handleInternalResult(host.id(), *result);
+    }
+    m_monitor.publishEvent(m_clock.now(), host.id(), std::move(event));
+}
+
+void HostManager::relayBroadcast(HostId id, const swim::MessageReceived& message) {
+    const auto found = m_broadcastRelays.find(message.bytes);
+    if (found == m_broadcastRelays.end() || !found->second.insert(id).second) {
+        return;
+    }
+    const std::uint32_t generation = at(id).generation();
+    m_clock.at(m_clock.now(), [this, id, generation, bytes = message.bytes] {
+        if (generationOf(id) == generation) {
+            command(id, swim::Broadcast{bytes}, kInternalCommandId);
+        }
+    });
+}
+
+void HostManager::handleInternalResult(HostId id, const swim::CommandResult& result) {
+    const std::uint32_t generation = at(id).generation();
+    if (result.id == kInternalLeaveId && result.final) {
+        m_clock.at(m_clock.now(), [this, id, generation] {
+            if (generationOf(id) == generation) {
+                terminate(id);
+            }
+        });
+    }
+    if (result.id != kInternalJoinId || !result.final || result.ok) {
+        return;
+    }
+    m_clock.at(m_clock.now() + kJoinRetry, [this, id, generation] {
+        const Host& host = at(id);
+        if (host.running() && host.generation() == generation && !host.leaving()) {
+            joinAnyPeer(id);
+        }
+    });
+}
+
+}  // namespace swimscope::sim

@@ -1,0 +1,59 @@
+#include "engine/sim/frame/lab_links.h"
+
+#include <algorithm>
+
+namespace swimscope::sim {
+
+bool LabLinks::isUnchanged() const {
+    return cutCount == 0 && groups.empty() && !defaultLink && hostLinks.empty() &&
+           pairLinks.empty();
+}
+
+bool LabLinks::isCut(HostId from, HostId to) const {
+    return std::any_of(cuts.begin(), cuts.end(), [&](const Cut& cut) {
+        return (cut.from == from && cut.to == to) ||
+               (!cut.oneWay && cut.from == to && cut.to == from);
+    });
+}
+
+const Link* LabLinks::findHostLink(HostId host) const {
+    const auto found = std::find_if(hostLinks.begin(), hostLinks.end(),
+                                    [host](const auto& entry) { return entry.first == host; });
+    return found == hostLinks.end() ? nullptr : &found->second;
+}
+
+LabLinks collectLinkChanges(const Network& network, const Link& initialLink, std::size_t hosts) {
+    LabLinks links;
+    const auto& cuts = network.cuts();
+    for (const auto& [from, to] : cuts) {
+        const bool both = cuts.contains({to, from});
+        if (both && from > to) {
+            continue;
+        }
+        ++links.cutCount;
+        if (links.cuts.size() < LabLinks::kMaxCuts) {
+            links.cuts.push_back({from, to, !both});
+        }
+    }
+    if (!network.groups().empty()) {
+        links.groups = network.groups();
+        links.groups.resize(hosts, 0);
+    }
+    if (!(network.defaultLink() == initialLink)) {
+        links.defaultLink = network.defaultLink();
+    }
+    const Link& defaultLink = network.defaultLink();
+    for (const auto& entry : network.hostLinks()) {
+        if (!(entry.second == defaultLink)) {
+            links.hostLinks.emplace_back(entry);
+        }
+    }
+    for (const auto& entry : network.pairLinks()) {
+        if (!(entry.second == defaultLink)) {
+            links.pairLinks.emplace_back(entry);
+        }
+    }
+    return links;
+}
+
+}  // namespace swimscope::sim

@@ -1,0 +1,197 @@
+#include "engine/sim/network/virtual_transport.h"
+
+#include <utility>
+
+namespace swimscope::sim {
+
+namespace {
+
+constexpr base::Duration kResolveTime = std::chrono::milliseconds(1);
+
+MessageView makeView(const InFlightPacket& packet) {
+    return {packet.serial,  classifyPacket(packet.bytes), packet.from, packet.to, packet.sent,
+            packet.arrival, packet.bytes.size(),          packet.bytes};
+}
+
+base::Error notInFlightError(std::uint64_t serial) {
+    return {base::phrase("message {0} is not in the air any more", serial)};
+}
+
+}  // namespace
+
+VirtualTransport::VirtualTransport(VirtualClock& clock, const GroundTruth& truth,
+                                   const Link& defaultLink, base::Random& random,
+                                   RunMonitor& monitor, TransportHandler& handler)
+    : m_clock(clock),
+      m_truth(truth),
+      m_random(random),
+      m_monitor(monitor),
+      m_handler(handler),
+      m_network(defaultLink),
+      m_streams(clock.scheduler(), m_network, random, handler) {}
+
+void VirtualTransport::perform(HostId from, io::Action& action) {
+    if (checkCanSend(from, action)) {
+        std::visit([this, from](auto& item) { (*this)(from, item); }, action);
+    }
+}
+
+void VirtualTransport::operator()(HostId from, io::SendDatagram& action) {
+    ++m_traffic.datagrams;
+    m_traffic.datagramBytes += action.bytes.size();
+    InFlightPacket packet;
+    packet.from = from;
+    packet.to = m_network.at(action.to);
+    packet.target = action.to;
+    packet.source = m_handler.addressOf(from);
+    packet.sent = m_clock.now();
+    packet.bytes = std::move(action.bytes);
+    if (packet.to == kNoHost || !m_network.canReach(packet.from, packet.to, Transport::Datagram)) {
+        return recordLoss(packet);
+    }
+    base::Random& random = isAttached(from) || isAttached(packet.to) ? m_attachedRandom : m_random;
+    const PacketDelivery delivery = drawDelivery(m_network.link(packet.from, packet.to), random);
+    if (delivery.lost) {
+        return recordLoss(packet);
+    }
+    packet.arrival = m_clock.now() + delivery.delay;
+    if (delivery.duplicated) {
+        ++m_traffic.datagramsDuplicated;
+        InFlightPacket second = packet;
+        second.arrival = m_clock.now() + delivery.secondDelay;
+        schedulePacket(std::move(packet));
+        return schedulePacket(std::move(second));
+    }
+    schedulePacket(std::move(packet));
+}
+
+void VirtualTransport::schedulePacket(InFlightPacket packet) {
+    const base::Instant arrival = packet.arrival;
+    const std::uint32_t slot = m_packets.insert(std::move(packet));
+    const InFlightPacket& launched = m_packets.at(slot);
+    m_clock.scheduler().schedule(arrival, ScheduledKind::Datagram, slot,
+                                 static_cast<std::uint32_t>(launched.serial));
+    for (RunListener* listener : m_monitor.listeners()) {
+        listener->onMessageSent(makeView(launched));
+    }
+}
+
+std::optional<InFlightPacket> VirtualTransport::takeArrivedPacket(const ScheduledEvent& event) {
+    const InFlightPacket& waiting = m_packets.at(event.index);
+    // A delayed flight has an older moment that came first; its slot may even carry another one.
+    if (static_cast<std::uint32_t>(waiting.serial) != event.detail ||
+        waiting.arrival != m_clock.now()) {
+        return std::nullopt;
+    }
+    return m_packets.take(event.index);
+}
+
+void VirtualTransport::recordArrival(const InFlightPacket& packet) {
+    for (RunListener* listener : m_monitor.listeners()) {
+        listener->onMessageArrived(makeView(packet));
+    }
+}
+
+void VirtualTransport::recordLoss(const InFlightPacket& packet) {
+    ++m_traffic.datagramsLost;
+    for (RunListener* listener : m_monitor.listeners()) {
+        listener->onMessageLost(makeView(packet));
+    }
+}
+
+void VirtualTransport::operator()(HostId from, io::OpenStream& action) {
+    m_streams.open(m_clock.now(), from, action);
+}
+
+void VirtualTransport::operator()(HostId from, io::SendOnStream& action) {
+    m_streams.send(m_clock.now(), from, std::move(action));
+}
+
+void VirtualTransport::operator()(HostId from, io::CloseStream& action) {
+    m_streams.close(m_clock.now(), from, action.id);
+}
+
+void VirtualTransport::operator()(HostId from, io::Resolve& action) {
+    ResolvedInput answer{action.id, {}};
+    if (const HostId named = m_truth.find(action.host); named != kNoHost) {
+        answer.addresses.push_back({m_handler.addressOf(named).ip, action.port});
+    }
+    deliverLater(from, kResolveTime, std::move(answer));
+}
+
+void VirtualTransport::deliverLater(HostId to, base::Duration delay, Input input) {
+    m_clock.at(m_clock.now() + delay,
+               [this, to, generation = m_handler.generationOf(to), input = std::move(input)] {
+                   if (m_handler.generationOf(to) == generation) {
+                       m_handler.deliver(to, input);
+                   }
+               });
+}
+
+bool VirtualTransport::checkCanSend(HostId from, const io::Action& action) {
+    const bool forbidden = m_network.isSendRejected(from);
+    if (!forbidden && m_handler.canPerform(from, action)) {
+        return true;
+    }
+    const auto error = networkError(forbidden ? io::Failure::Forbidden : io::Failure::Other);
+    const auto* datagram = std::get_if<io::SendDatagram>(&action);
+    if (const auto* dial = std::get_if<io::OpenStream>(&action)) {
+        StreamInput input;
+        input.kind = StreamInput::Kind::Failed;
+        input.id = dial->id;
+        input.failure = error.kind;
+        deliverLater(from, {}, std::move(input));
+    } else if (datagram != nullptr && isAttached(from)) {
+        // A node of ours has no use for the news.
+        m_clock.at(m_clock.now(), [this, from, error, to = datagram->to] {
+            m_handler.datagramFailed(from, to, error);
+        });
+    }
+    return false;
+}
+
+Traffic VirtualTransport::traffic() const {
+    Traffic traffic = m_traffic;
+    traffic.streams += m_streams.totals().dialed;
+    traffic.streamMessages += m_streams.totals().segments;
+    traffic.streamBytes += m_streams.totals().bytes;
+    return traffic;
+}
+
+void VirtualTransport::forEachMessage(
+    const std::function<void(const MessageView&)>& visitor) const {
+    for (const InFlightPacket& packet : m_packets.slots()) {
+        if (packet.serial != 0 && !packet.dropped) {
+            visitor(makeView(packet));
+        }
+    }
+    for (const TcpSimulator::Segment& segment : m_streams.segments()) {
+        if (segment.used) {
+            visitor({0, MessageKind::Stream, m_streams.sender(segment), m_streams.receiver(segment),
+                     segment.sent, segment.arrival, sizeOf(segment.data), segment.data.bytes});
+        }
+    }
+}
+
+base::Status VirtualTransport::dropMessage(std::uint64_t serial) {
+    const InFlightPacket* packet = m_packets.find(serial);
+    if (packet == nullptr || packet->dropped) {
+        return notInFlightError(serial);
+    }
+    m_packets.at(m_packets.slotOf(*packet)).dropped = true;
+    return {};
+}
+
+base::Status VirtualTransport::delayMessage(std::uint64_t serial, base::Duration delay) {
+    const InFlightPacket* packet = m_packets.find(serial);
+    if (packet == nullptr || packet->dropped) {
+        return notInFlightError(serial);
+    }
+    const std::uint32_t slot = m_packets.slotOf(*packet);
+    m_packets.at(slot).arrival += delay;
+    m_clock.scheduler().schedule(packet->arrival, ScheduledKind::Datagram, slot,
+                                 static_cast<std::uint32_t>(serial));
+    return {};
+}
+
+}  // namespace swimscope::sim

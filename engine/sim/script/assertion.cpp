@@ -1,0 +1,234 @@
+#include "engine/sim/script/assertion.h"
+
+#include <tuple>
+
+#include "engine/diagnosis/formatting.h"
+
+namespace swimscope::sim {
+
+namespace {
+
+using AssertionFailure = std::optional<base::Phrase>;
+
+std::vector<HostId> resolveObservers(const Cluster& cluster, const std::vector<HostId>& named,
+                                     HostId subject) {
+    if (!named.empty()) {
+        return named;
+    }
+    std::vector<HostId> all;
+    for (HostId id = 1; id <= cluster.size(); ++id) {
+        if (cluster.host(id).running() && !cluster.host(id).leaving() && id != subject) {
+            all.push_back(id);
+        }
+    }
+    return all;
+}
+
+base::Phrase statePhrase(const std::optional<swim::State>& state) {
+    return state ? diagnosis::formatState(*state) : base::phrase("gone");
+}
+
+AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
+                       const Converged& assertion) {
+    if (cluster.agreement().isConverged() == assertion.expected) {
+        return std::nullopt;
+    }
+    return base::phrase("{0} of {1} nodes list exactly those that run",
+                        cluster.agreement().agreeingCount(),
+                        cluster.agreement().participantCount());
+}
+
+AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
+                       const StateReported& assertion) {
+    const std::string& name = cluster.host(assertion.subject).name();
+    for (const HostId id : resolveObservers(cluster, assertion.observers, assertion.subject)) {
+        if (!cluster.host(id).running()) {
+            return base::phrase("{0} does not run", cluster.host(id).name());
+        }
+        const auto member = cluster.host(id).node().find(name);
+        const auto state = member ? std::optional(member->state) : std::nullopt;
+        if (state != assertion.state) {
+            return base::phrase("for {0} {1} is {2}, not {3}", cluster.host(id).name(), name,
+                                statePhrase(state), statePhrase(assertion.state));
+        }
+    }
+    return std::nullopt;
+}
+
+AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
+                       const StateEverReported& assertion) {
+    const std::string& name = cluster.host(assertion.subject).name();
+    HostId reporter = kNoHost;
+    for (const HostId id : resolveObservers(cluster, assertion.observers, kNoHost)) {
+        if (reporter == kNoHost && history.wasEverReported(id, name, assertion.state)) {
+            reporter = id;
+        }
+    }
+    if ((reporter != kNoHost) == assertion.expected) {
+        return std::nullopt;
+    }
+    return reporter == kNoHost
+               ? base::phrase("nobody ever called {0} {1}", name, statePhrase(assertion.state))
+               : base::phrase("{0} called {1} {2}", cluster.host(reporter).name(), name,
+                              statePhrase(assertion.state));
+}
+
+AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
+                       const MetaKnown& assertion) {
+    const std::string& name = cluster.host(assertion.subject).name();
+    for (const HostId id : resolveObservers(cluster, assertion.observers, kNoHost)) {
+        if (!cluster.host(id).running()) {
+            return base::phrase("{0} does not run", cluster.host(id).name());
+        }
+        const auto member = cluster.host(id).node().find(name);
+        if (!member || base::asText(member->identity->meta()) != assertion.meta) {
+            return base::phrase("{0} knows other metadata of {1}", cluster.host(id).name(), name);
+        }
+    }
+    return std::nullopt;
+}
+
+AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
+                       const FalseDeathsAtMost& assertion) {
+    const std::uint64_t count = cluster.statistics().falseDeaths();
+    if (count <= assertion.count) {
+        return std::nullopt;
+    }
+    return base::counted(count, "{0} death of a running node was declared",
+                         "{0} deaths of running nodes were declared");
+}
+
+AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
+                       const FalseDeathsAtLeast& assertion) {
+    const std::uint64_t count = cluster.statistics().falseDeaths();
+    if (count >= assertion.count) {
+        return std::nullopt;
+    }
+    return base::counted(count, "only {0} death of a running node was declared",
+                         "only {0} deaths of running nodes were declared");
+}
+
+AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
+                       const IncarnationKnown& assertion) {
+    const std::string& name = cluster.host(assertion.subject).name();
+    for (const HostId id : resolveObservers(cluster, assertion.observers, kNoHost)) {
+        const Host& observer = cluster.host(id);
+        const auto member = observer.running() ? observer.node().find(name) : std::nullopt;
+        const std::uint32_t incarnation = member ? member->incarnation : 0;
+        if (incarnation != assertion.incarnation) {
+            return base::phrase("{0} knows {1} at incarnation {2}, not {3}", observer.name(), name,
+                                incarnation, assertion.incarnation);
+        }
+    }
+    return std::nullopt;
+}
+
+AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
+                       const FirstSuspectedBy& assertion) {
+    const std::string& name = cluster.host(assertion.subject).name();
+    const HostId first = history.firstSuspecter(name);
+    if (first == assertion.by) {
+        return std::nullopt;
+    }
+    return first == kNoHost ? base::phrase("no probe of {0} ever failed", name)
+                            : base::phrase("{0} was the first to probe {1} in vain",
+                                           cluster.host(first).name(), name);
+}
+
+AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
+                       const NacksReceived& assertion) {
+    const std::string& name = cluster.host(assertion.subject).name();
+    const swim::ProbeFailed* last = history.lastFailure(name);
+    if (last == nullptr) {
+        return base::phrase("no probe of {0} ever failed", name);
+    }
+    if (last->nacksReceived == assertion.received && last->nacksExpected == assertion.expected) {
+        return std::nullopt;
+    }
+    return base::phrase("{0} of {1} helpers sent a nack about {2}", last->nacksReceived,
+                        last->nacksExpected, name);
+}
+
+AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
+                       const HealthWithin& assertion) {
+    const Host& host = cluster.host(assertion.subject);
+    if (!host.running()) {
+        return base::phrase("{0} does not run", host.name());
+    }
+    const std::uint32_t score = host.node().timerSnapshot().health;
+    if (score >= assertion.min && score <= assertion.max) {
+        return std::nullopt;
+    }
+    return base::phrase("the health score of {0} is {1}", host.name(), score);
+}
+
+AssertionFailure check(const Cluster& cluster, const AssertionHistory&, const Running& assertion) {
+    const HostTruth& truth = cluster.truth().host(assertion.subject);
+    return truth.running && !truth.paused
+               ? std::nullopt
+               : std::optional(base::phrase("{0} does not run", truth.name));
+}
+
+AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
+                       const MessageReached& assertion) {
+    for (const HostId id : resolveObservers(cluster, assertion.hosts, kNoHost)) {
+        if (!history.hasReceived(id, assertion.text)) {
+            return base::phrase("{0} did not get \"{1}\"", cluster.host(id).name(), assertion.text);
+        }
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
+void AssertionHistory::onEvent(const events::EventRecord& report) {
+    const auto* event = std::get_if<swim::Event>(&report.event);
+    if (event == nullptr) {
+        return;
+    }
+    if (const auto* message = std::get_if<swim::MessageReceived>(event)) {
+        m_received.emplace(report.observer, std::string(base::asText(message->bytes)));
+    } else if (const auto* suspected = std::get_if<swim::Suspected>(event)) {
+        m_reportedStates.emplace(report.observer, suspected->member.name(), swim::State::Suspect);
+    } else if (const auto* died = std::get_if<swim::Died>(event)) {
+        m_reportedStates.emplace(report.observer, died->member.name(), swim::State::Dead);
+    } else if (const auto* left = std::get_if<swim::Left>(event)) {
+        m_reportedStates.emplace(report.observer, left->member.name(), swim::State::Left);
+    } else if (const auto* joined = std::get_if<swim::Joined>(event)) {
+        m_reportedStates.emplace(report.observer, joined->member.name(), swim::State::Alive);
+    } else if (const auto* failed = std::get_if<swim::ProbeFailed>(event)) {
+        m_firstSuspecters.emplace(failed->node, report.observer);
+        m_failures.insert_or_assign(failed->node, *failed);
+    }
+}
+
+void AssertionHistory::clear() {
+    m_reportedStates.clear();
+    m_received.clear();
+    m_firstSuspecters.clear();
+    m_failures.clear();
+}
+
+HostId AssertionHistory::firstSuspecter(const std::string& subject) const {
+    const auto found = m_firstSuspecters.find(subject);
+    return found == m_firstSuspecters.end() ? kNoHost : found->second;
+}
+
+const swim::ProbeFailed* AssertionHistory::lastFailure(const std::string& subject) const {
+    const auto found = m_failures.find(subject);
+    return found == m_failures.end() ? nullptr : &found->second;
+}
+
+bool needsHistory(const ScriptAssertion& assertion) {
+    return std::holds_alternative<StateEverReported>(assertion) ||
+           std::holds_alternative<FirstSuspectedBy>(assertion) ||
+           std::holds_alternative<NacksReceived>(assertion) ||
+           std::holds_alternative<MessageReached>(assertion);
+}
+
+std::optional<base::Phrase> checkAssertion(const Cluster& cluster, const AssertionHistory& history,
+                                           const ScriptAssertion& assertion) {
+    return std::visit([&](const auto& item) { return check(cluster, history, item); }, assertion);
+}
+
+}  // namespace swimscope::sim

@@ -1,0 +1,87 @@
+#include "engine/sim/studies/incident_environment.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/sim/script/fault_text.h"
+
+namespace swimscope::sim {
+
+namespace {
+
+bool contains(const std::vector<HostId>& hosts, HostId host) {
+    return std::find(hosts.begin(), hosts.end(), host) != hosts.end();
+}
+
+}  // namespace
+
+IncidentEnvironment::IncidentEnvironment(ClusterOptions options, std::uint64_t seed)
+    : m_cluster(std::move(options)), m_log(m_cluster), m_random(seed) {}
+
+void IncidentEnvironment::applyFault(const Fault& fault) {
+    if (logAction) {
+        logAction(formatFault(fault, [this](HostId id) { return name(id); }));
+    }
+    if (const auto status = m_cluster.apply(fault); !status && logAction) {
+        logAction("  which was refused: " + status.error());
+    }
+}
+
+void IncidentEnvironment::schedule(base::Duration delay, std::function<void()> callback) {
+    m_cluster.at(m_cluster.now() + delay, std::move(callback));
+}
+
+std::vector<HostId> IncidentEnvironment::availableHosts() const {
+    std::vector<HostId> hosts = runningHosts();
+    std::erase_if(hosts, [this](HostId host) { return contains(m_reserved, host); });
+    return hosts;
+}
+
+HostId IncidentEnvironment::pickHost() {
+    const auto hosts = availableHosts();
+    const HostId picked =
+        hosts.empty() ? static_cast<HostId>(m_cluster.size()) : hosts[m_random.below(hosts.size())];
+    reserve(picked);
+    return picked;
+}
+
+void IncidentEnvironment::reserve(HostId host) {
+    m_reserved.push_back(host);
+}
+
+std::vector<HostId> IncidentEnvironment::runningHosts() const {
+    std::vector<HostId> hosts;
+    for (HostId id = 1; id <= m_cluster.size(); ++id) {
+        const HostTruth& truth = m_cluster.truth().host(id);
+        if (truth.running && !truth.paused && !truth.leaving) {
+            hosts.push_back(id);
+        }
+    }
+    return hosts;
+}
+
+std::size_t IncidentEnvironment::beginCondition(diagnosis::CauseCode cause,
+                                                const std::vector<HostId>& culprits) {
+    InjectedCondition condition;
+    condition.cause = cause;
+    condition.from = m_cluster.now();
+    for (const HostId host : culprits) {
+        condition.culprits.push_back(name(host));
+    }
+    m_conditions.push_back(std::move(condition));
+    return m_conditions.size() - 1;
+}
+
+void IncidentEnvironment::endCondition(std::size_t condition) {
+    m_conditions[condition].until = m_cluster.now();
+}
+
+void IncidentEnvironment::markAffected(HostId host) {
+    m_affected.push_back(host);
+}
+
+bool IncidentEnvironment::isAffected(HostId host) const {
+    return contains(m_affected, host);
+}
+
+}  // namespace swimscope::sim

@@ -1,0 +1,189 @@
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <string>
+
+#include "engine/sim/cluster/cluster.h"
+#include "engine/sim/studies/study.h"
+#include "engine/sim/tracking/spread_formula.h"
+
+namespace swimscope::sim {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// When each host heard the news, which is new metadata of one host.
+class UpdateRecorder final : public RunListener {
+public:
+    void onEvent(const events::EventRecord& record) override {
+        const auto* event = std::get_if<swim::Event>(&record.event);
+        if (event != nullptr && std::holds_alternative<swim::Updated>(*event)) {
+            times.push_back(record.instant);
+        }
+    }
+    std::vector<base::Instant> times;
+};
+
+/// How one piece of news spread.
+struct SpreadTrial {
+    /// Seconds after the news at which each host heard it, in order; the first is the teller.
+    std::vector<double> seconds;
+    std::size_t members = 0;
+    double messages = 0;
+
+    double coverageAfter(double after) const {
+        const auto informedEnd = std::upper_bound(seconds.begin(), seconds.end(), after);
+        return static_cast<double>(informedEnd - seconds.begin()) / static_cast<double>(members);
+    }
+    /// When that share knew it; infinite when it never came to that.
+    double timeToReach(double target) const {
+        const auto count =
+            static_cast<std::size_t>(std::ceil(target * static_cast<double>(members)));
+        return count <= seconds.size() && count > 0 ? seconds[count - 1]
+                                                    : std::numeric_limits<double>::infinity();
+    }
+};
+
+/// Several pieces of news, one after the other. One alone is a matter of luck: 4,096 members can
+/// look faster than 1,024.
+struct SpreadTrials {
+    std::vector<SpreadTrial> all;
+
+    template <typename Metric>
+    std::vector<double> collect(Metric metric) const {
+        std::vector<double> values;
+        for (const SpreadTrial& item : all) {
+            values.push_back(metric(item));
+        }
+        return values;
+    }
+    std::vector<double> timesToReach(double target) const {
+        return collect([target](const SpreadTrial& item) { return item.timeToReach(target); });
+    }
+    double coverageAfter(double after) const {
+        return computeMean(
+            collect([after](const SpreadTrial& item) { return item.coverageAfter(after); }));
+    }
+    double messages() const {
+        return computeMean(collect([](const SpreadTrial& item) { return item.messages; }));
+    }
+};
+
+/// New metadata of one host after the other, each when the one before is told to its end.
+SpreadTrials runTrials(std::size_t nodes, double loss, std::uint32_t retransmitMult,
+                       std::uint64_t seed, std::size_t times) {
+    ClusterOptions options;
+    options.nodes = nodes;
+    options.seed = seed;
+    options.converged = true;
+    options.node.retransmitMult = retransmitMult;
+    // Gossip alone: no push/pull, and no probe that carries news or suspects the unlucky.
+    options.node.pushPullInterval = {};
+    options.node.probeInterval = {};
+    Cluster cluster(options);
+    cluster.runFor(10s);
+    SpreadTrials spreads;
+    if (!cluster.apply(SetLoss{{}, loss})) {
+        return spreads;
+    }
+    for (std::size_t i = 0; i < times; ++i) {
+        UpdateRecorder recorder;
+        cluster.addListener(&recorder);
+        const Traffic before = cluster.traffic();
+        const base::Instant start = cluster.now();
+        const auto origin = static_cast<HostId>(1 + i % nodes);
+        static_cast<void>(cluster.apply(SetMeta{origin, base::toBytes(std::to_string(i))}));
+        cluster.runFor(20s);
+        cluster.removeListener(&recorder);
+        SpreadTrial item;
+        item.members = nodes;
+        for (const base::Instant when : recorder.times) {
+            item.seconds.push_back(base::toSeconds(when - start));
+        }
+        item.messages = static_cast<double>((cluster.traffic() - before).datagrams) /
+                        static_cast<double>(nodes);
+        spreads.all.push_back(std::move(item));
+    }
+    return spreads;
+}
+
+}  // namespace
+
+StudyResult runDisseminationStudy(const StudyOptions& options, const StudyProgress& progress) {
+    const std::vector<std::size_t> sizes = options.quick
+                                               ? std::vector<std::size_t>{32, 64}
+                                               : std::vector<std::size_t>{32, 128, 512, 1024, 4096};
+    const std::vector<double> losses =
+        options.quick ? std::vector<double>{0, 0.3} : std::vector<double>{0, 0.1, 0.2, 0.3};
+    const std::vector<std::uint32_t> multipliers = {1, 2, 4, 8};
+    const std::size_t middle = options.quick ? 64 : 1024;
+    const swim::Options node = ClusterOptions::defaultNodeOptions(swim::Timing::Lan);
+    const double interval = base::toSeconds(node.gossipInterval);
+    const double fanOut = node.gossipNodes;
+    const auto steps = static_cast<double>(sizes.size() * losses.size() + multipliers.size());
+    const std::size_t times = options.quick ? 10 : 20;
+    double done = 0;
+
+    StudyResult result;
+    result.name = "spread";
+    result.settings = {{"timing", "lan, 3 peers every 200 ms, no push/pull, no probes"},
+                       {"formula", "1 / (1 + (n - 1) exp(-3 (1 - loss) t / 0.2 s))"},
+                       {"news per row", std::to_string(times) + ", times are medians"},
+                       {"seed", std::to_string(options.seed)}};
+    StudyTable table{
+        "Seconds until a share of the members knows",
+        {"members", "loss %", "50 %", "50 % by formula", "99 %", "99 % by formula",
+         "share at the end %", "messages per member", "99 %, fastest", "99 %, slowest"},
+        {}};
+    StudyChart curves{"Share that knows, without loss", "seconds", "share", false, false, {}};
+    const auto formulaTime = [&](std::size_t n, double loss, double share) {
+        return SpreadFormula{n, fanOut, interval, loss}.secondsTo(share);
+    };
+    for (const std::size_t nodes : sizes) {
+        for (const double loss : losses) {
+            progress(done++ / steps, std::to_string(nodes) + " members");
+            const SpreadTrials trials =
+                runTrials(nodes, loss, node.retransmitMult, options.seed, times);
+            const std::vector<double> most = trials.timesToReach(0.99);
+            table.rows.push_back({static_cast<double>(nodes), 100 * loss,
+                                  computeQuantile(trials.timesToReach(0.5), 0.5),
+                                  formulaTime(nodes, loss, 0.5), computeQuantile(most, 0.5),
+                                  formulaTime(nodes, loss, 0.99), 100 * trials.coverageAfter(1e9),
+                                  trials.messages(), *std::min_element(most.begin(), most.end()),
+                                  *std::max_element(most.begin(), most.end())});
+            if (loss > 0) {
+                continue;
+            }
+            StudyChart::Line measured{std::to_string(nodes), false, {}};
+            StudyChart::Line formula{std::to_string(nodes) + " by formula", true, {}};
+            for (double t = 0; t <= 2.5; t += 0.05) {
+                measured.points.emplace_back(t, trials.coverageAfter(t));
+                formula.points.emplace_back(
+                    t, SpreadFormula{nodes, fanOut, interval, loss}.coverageAfter(t));
+            }
+            curves.lines.push_back(std::move(measured));
+            curves.lines.push_back(std::move(formula));
+        }
+    }
+    StudyTable limits{"The retransmit limit, " + std::to_string(middle) + " members",
+                      {"multiplier", "limit", "share at the end %, no loss",
+                       "share at the end %, 30 % loss", "messages per member, no loss"},
+                      {}};
+    for (const std::uint32_t multiplier : multipliers) {
+        progress(done++ / steps, "retransmit multiplier " + std::to_string(multiplier));
+        const SpreadTrials clean = runTrials(middle, 0, multiplier, options.seed, times);
+        const SpreadTrials lossy = runTrials(middle, 0.3, multiplier, options.seed, times);
+        limits.rows.push_back({static_cast<double>(multiplier),
+                               static_cast<double>(swim::retransmitLimit(multiplier, middle)),
+                               100 * clean.coverageAfter(1e9), 100 * lossy.coverageAfter(1e9),
+                               clean.messages()});
+    }
+    const auto& last = table.rows[table.rows.size() - losses.size()];
+    result.metrics = {{"secondsTo99OfLargest", last[4]}, {"formulaSecondsTo99OfLargest", last[5]}};
+    result.tables = {std::move(table), std::move(limits)};
+    result.charts = {std::move(curves)};
+    return result;
+}
+
+}  // namespace swimscope::sim

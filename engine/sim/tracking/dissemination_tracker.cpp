@@ -1,0 +1,321 @@
+#include "engine/sim/tracking/dissemination_tracker.h"
+
+#include <algorithm>
+#include <variant>
+
+#include "engine/sim/limits.h"
+#include "engine/swim/membership/member_table.h"
+#include "engine/wire/message_codec.h"
+
+namespace swimscope::sim {
+
+namespace {
+
+/// Finds one message among those of a datagram.
+class UpdateFinder final : public wire::PacketSink {
+public:
+    UpdateFinder(UpdateKind kind, std::string_view name, std::uint32_t incarnation,
+                 std::string_view text)
+        : m_kind(kind), m_name(name), m_incarnation(incarnation), m_text(text) {}
+
+    void message(wire::MessageType type, base::BytesView body) override {
+        switch (type) {
+            case wire::MessageType::User:
+                found |= m_kind == UpdateKind::Text && base::asText(body) == m_text;
+                break;
+            case wire::MessageType::Alive:
+                found |= (m_kind == UpdateKind::Alive || m_kind == UpdateKind::Meta) &&
+                         matches(body, wire::decodeAlive);
+                break;
+            case wire::MessageType::Suspect:
+                found |= m_kind == UpdateKind::Suspect && matches(body, wire::decodeSuspect);
+                break;
+            case wire::MessageType::Dead:
+                found |= (m_kind == UpdateKind::Dead || m_kind == UpdateKind::Left) &&
+                         matches(body, wire::decodeDead);
+                break;
+            default:
+                break;
+        }
+    }
+    void fault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {}
+
+    bool found = false;
+
+private:
+    template <typename Decode>
+    bool matches(base::BytesView body, Decode decode) const {
+        wire::Scratch scratch;
+        const auto read = decode(body, scratch);
+        return read && read->node == m_name && read->incarnation == m_incarnation;
+    }
+
+    UpdateKind m_kind;
+    std::string_view m_name;
+    std::uint32_t m_incarnation;
+    std::string_view m_text;
+};
+
+bool isPresent(const Cluster& cluster, HostId host) {
+    const HostTruth& truth = cluster.truth().host(host);
+    return truth.running && !truth.leaving;
+}
+
+}  // namespace
+
+DisseminationTracker::DisseminationTracker(const Cluster& cluster, const Mark& mark)
+    : m_cluster(cluster), m_mark(mark), m_security(cluster.options().secrets.security()) {
+    const ClusterOptions& options = cluster.options();
+    m_readable = options.secrets.keys.empty() && !options.node.enableCompression;
+}
+
+bool DisseminationTracker::atMark() const {
+    return m_cluster.steps() == m_mark.steps && m_cluster.now() == m_mark.at;
+}
+
+void DisseminationTracker::begin(UpdateKind kind, HostId origin, std::uint32_t incarnation) {
+    m_kind = kind;
+    m_origin = origin;
+    m_incarnation = incarnation;
+    m_tracking = true;
+    m_startedAt = m_cluster.now();
+    m_subjectName = m_mark.host == kNoHost ? "" : m_cluster.host(m_mark.host).name();
+    m_statuses.assign(m_cluster.size(), UpdateStatus::Missing);
+    m_samples.clear();
+    m_transmissions = 0;
+    if (kind == UpdateKind::Text) {
+        m_statuses[indexOf(origin)] = UpdateStatus::Received;
+    }
+    recount();
+    recordSample();
+}
+
+void DisseminationTracker::onFaultApplied(base::Instant, const Fault& fault) {
+    m_recount = m_tracking;
+    if (m_found || m_mark.kind != MarkKind::OtherFault || !atMark()) {
+        return;
+    }
+    if (const auto* broadcast = std::get_if<BroadcastText>(&fault)) {
+        if (broadcast->host == m_mark.host) {
+            m_text = base::asText(broadcast->bytes);
+            begin(UpdateKind::Text, m_mark.host, 0);
+            m_found = true;
+        }
+    } else if (const auto* meta = std::get_if<SetMeta>(&fault)) {
+        if (meta->host == m_mark.host) {
+            m_text = base::asText(meta->meta);
+            begin(UpdateKind::Meta, m_mark.host,
+                  m_cluster.host(m_mark.host).node().timerSnapshot().incarnation);
+            m_found = true;
+        }
+    }
+}
+
+void DisseminationTracker::onEvent(const events::EventRecord& record) {
+    const auto* event = std::get_if<swim::Event>(&record.event);
+    if (event == nullptr) {
+        return;
+    }
+    if (!m_found) {
+        detectStart(record.observer, *event);
+    }
+    if (!m_tracking) {
+        return;
+    }
+    markDirty(record.observer);
+    const auto* text = std::get_if<swim::MessageReceived>(event);
+    if (m_kind == UpdateKind::Text && text != nullptr && base::asText(text->bytes) == m_text &&
+        indexOf(record.observer) < m_statuses.size()) {
+        UpdateStatus& status = m_statuses[indexOf(record.observer)];
+        m_informed +=
+            status == UpdateStatus::Missing && isPresent(m_cluster, record.observer) ? 1 : 0;
+        status = UpdateStatus::Received;
+    }
+}
+
+void DisseminationTracker::detectStart(HostId observer, const swim::Event& event) {
+    if (m_mark.kind == MarkKind::Refuted) {
+        return detectRefutationStart(observer, event);
+    }
+    if (!atMark()) {
+        return;
+    }
+    const auto is = [&](const swim::Member& member, HostId expectedObserver) {
+        return observer == expectedObserver && m_cluster.find(member.name()) == m_mark.host;
+    };
+    const auto* joined = std::get_if<swim::Joined>(&event);
+    const auto* suspected = std::get_if<swim::Suspected>(&event);
+    const auto* died = std::get_if<swim::Died>(&event);
+    const auto* left = std::get_if<swim::Left>(&event);
+    if (m_mark.kind == MarkKind::Started && joined && is(joined->member, m_mark.host)) {
+        begin(UpdateKind::Alive, observer, joined->member.incarnation);
+    } else if (m_mark.kind == MarkKind::Suspected && suspected &&
+               is(suspected->member, m_mark.observer)) {
+        begin(UpdateKind::Suspect, observer, suspected->member.incarnation);
+    } else if (m_mark.kind == MarkKind::Died && died && is(died->member, m_mark.observer)) {
+        begin(UpdateKind::Dead, observer, died->member.incarnation);
+    } else if (m_mark.kind == MarkKind::Left && left && is(left->member, m_mark.observer)) {
+        begin(UpdateKind::Left, observer, left->member.incarnation);
+    }
+    m_found = m_tracking;
+}
+
+/// A refutation begins at whoever was doubted, before the first one else takes the doubt back.
+void DisseminationTracker::detectRefutationStart(HostId observer, const swim::Event& event) {
+    const auto* answer = std::get_if<swim::SelfRefuted>(&event);
+    if (answer != nullptr && observer == m_mark.host && m_cluster.now() <= m_mark.at) {
+        begin(UpdateKind::Alive, observer, answer->incarnation);
+    }
+    if (!atMark() || observer != m_mark.observer) {
+        return;
+    }
+    const auto* refuted = std::get_if<swim::Refuted>(&event);
+    const auto* joined = std::get_if<swim::Joined>(&event);
+    const swim::Member* member = refuted ? &refuted->member : joined ? &joined->member : nullptr;
+    if (member == nullptr || m_cluster.find(member->name()) != m_mark.host) {
+        return;
+    }
+    if (!m_tracking || m_incarnation != member->incarnation) {
+        begin(UpdateKind::Alive, m_mark.host, member->incarnation);
+    }
+    m_found = true;
+}
+
+void DisseminationTracker::markDirty(HostId host) {
+    if (m_tracking && indexOf(host) < m_statuses.size() &&
+        m_statuses[indexOf(host)] == UpdateStatus::Missing) {
+        m_dirty.push_back(host);
+    }
+}
+
+void DisseminationTracker::onMessageArrived(const MessageView& message) {
+    markDirty(message.to);
+}
+
+void DisseminationTracker::onMessageSent(const MessageView& message) {
+    if (m_tracking && m_readable && message.serial != 0) {
+        m_transmissions += containsUpdate(message.bytes) ? 1 : 0;
+    }
+}
+
+void DisseminationTracker::onMessageLost(const MessageView& message) {
+    // What never got into the air was told all the same.
+    if (m_tracking && m_readable && message.serial == 0 && message.kind != MessageKind::Stream) {
+        m_transmissions += containsUpdate(message.bytes) ? 1 : 0;
+    }
+}
+
+bool DisseminationTracker::containsUpdate(base::BytesView datagram) {
+    const std::string_view target = m_kind == UpdateKind::Text ? m_text : m_subjectName;
+    if (target.empty() || base::asText(datagram).find(target) == std::string_view::npos) {
+        return false;
+    }
+    UpdateFinder search(m_kind, m_subjectName, m_incarnation, m_text);
+    m_decoder.decode(datagram, m_security, search);
+    return search.found;
+}
+
+DisseminationTracker::UpdateStatus DisseminationTracker::lookUpStatus(HostId host) const {
+    const swim::MemberTable& table = m_cluster.host(host).node().table();
+    const swim::Slot slot = table.find(m_subjectName);
+    return slot == swim::MemberTable::kNone
+               ? UpdateStatus::Missing
+               : classifyEntry(host, table.state(slot), table.incarnation(slot));
+}
+
+DisseminationTracker::UpdateStatus DisseminationTracker::classifyEntry(
+    HostId host, swim::State state, std::uint32_t incarnation) const {
+    if (incarnation < m_incarnation) {
+        return UpdateStatus::Missing;
+    }
+    const bool newer = incarnation > m_incarnation;
+    // Whoever answers an accusation with a higher incarnation has heard it.
+    const UpdateStatus other =
+        newer ? (host == m_mark.host ? UpdateStatus::Received : UpdateStatus::Superseded)
+              : UpdateStatus::Missing;
+    const bool deadOrLeft = state == swim::State::Dead || state == swim::State::Left;
+    switch (m_kind) {
+        case UpdateKind::Alive:
+        case UpdateKind::Meta:
+            return UpdateStatus::Received;
+        case UpdateKind::Suspect:
+            return !newer && (deadOrLeft || state == swim::State::Suspect) ? UpdateStatus::Received
+                                                                           : other;
+        case UpdateKind::Dead:
+        case UpdateKind::Left:
+            return deadOrLeft ? UpdateStatus::Received : other;
+        case UpdateKind::Text:
+            break;
+    }
+    return UpdateStatus::Missing;
+}
+
+void DisseminationTracker::recount() {
+    m_recount = false;
+    m_nextCount = m_cluster.now() + kCoverageInterval;
+    m_statuses.resize(m_cluster.size(), UpdateStatus::Missing);
+    m_informed = 0;
+    m_members = 0;
+    m_superseded = 0;
+    for (std::size_t i = 0; i < m_statuses.size(); ++i) {
+        const auto host = static_cast<HostId>(i + 1);
+        if (!isPresent(m_cluster, host)) {
+            m_statuses[i] = UpdateStatus::Missing;
+            continue;
+        }
+        if (m_statuses[i] != UpdateStatus::Received && m_kind != UpdateKind::Text) {
+            m_statuses[i] = lookUpStatus(host);
+        }
+        ++m_members;
+        m_informed += m_statuses[i] == UpdateStatus::Received ? 1 : 0;
+        m_superseded += m_statuses[i] == UpdateStatus::Superseded ? 1 : 0;
+    }
+}
+
+std::vector<HostId> DisseminationTracker::informedHosts() const {
+    std::vector<HostId> found;
+    for (std::size_t i = 0; i < m_statuses.size(); ++i) {
+        if (m_statuses[i] == UpdateStatus::Received) {
+            found.push_back(static_cast<HostId>(i + 1));
+        }
+    }
+    return found;
+}
+
+void DisseminationTracker::update() {
+    if (!m_tracking) {
+        return;
+    }
+    if (m_recount || m_cluster.now() >= m_nextCount) {
+        m_dirty.clear();
+        recount();
+        return recordSample();
+    }
+    for (const HostId host : m_dirty) {
+        UpdateStatus& status = m_statuses[indexOf(host)];
+        if (status != UpdateStatus::Missing || m_kind == UpdateKind::Text ||
+            !isPresent(m_cluster, host)) {
+            continue;
+        }
+        status = lookUpStatus(host);
+        m_informed += status == UpdateStatus::Received ? 1 : 0;
+        m_superseded += status == UpdateStatus::Superseded ? 1 : 0;
+    }
+    m_dirty.clear();
+    recordSample();
+}
+
+void DisseminationTracker::recordSample() {
+    const CoverageSample now{m_cluster.now() - m_startedAt, m_informed, m_members};
+    if (!m_samples.empty() && m_samples.back().informed == now.informed &&
+        m_samples.back().members == now.members) {
+        return;
+    }
+    if (!m_samples.empty() && m_samples.back().elapsed == now.elapsed) {
+        m_samples.back() = now;
+    } else {
+        m_samples.push_back(now);
+    }
+}
+
+}  // namespace swimscope::sim

@@ -1,0 +1,48 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <utility>
+#include <vector>
+
+#include "engine/sim/cluster/cluster.h"
+#include "engine/sim/timeline/lab_action.h"
+#include "engine/sim/tracking/lab_journal.h"
+#include "engine/sim/tracking/recent_messages.h"
+
+namespace swimscope::sim {
+
+/// Watches one simulated run and keeps notes of it.
+class RunLog final : public RunListener {
+public:
+    explicit RunLog(Cluster& cluster);
+    ~RunLog() override;
+    RunLog(const RunLog&) = delete;
+    RunLog& operator=(const RunLog&) = delete;
+
+    const LabJournal& journal() const { return m_journal; }
+    const std::vector<Mark>& marks() const { return m_journal.marks(); }
+    const StateTally& stateTally() const { return m_journal.stateTally(); }
+    const KindCounts& counts() const { return m_journal.counts(); }
+    const RecentMessages& recent() const { return m_recent; }
+    const RecentMessages& recentlyLost() const { return m_lost; }
+    void setEventHandler(std::function<void(const events::EventRecord&)> handler) {
+        m_eventHandler = std::move(handler);
+    }
+
+    void onEvent(const events::EventRecord& record) override;
+    void onMessageSent(const MessageView& message) override;
+    void onMessageLost(const MessageView& message) override;
+    void onFaultApplied(base::Instant now, const Fault& fault) override;
+    /// A message was touched by hand; faults say so themselves.
+    void recordAction(const LabAction& action);
+
+private:
+    Cluster& m_cluster;
+    LabJournal m_journal;
+    RecentMessages m_recent;
+    RecentMessages m_lost;
+    std::function<void(const events::EventRecord&)> m_eventHandler;
+};
+
+}  // namespace swimscope::sim

@@ -1,0 +1,301 @@
+#include "engine/swim/gossip/broadcast_queue.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "engine/base/check.h"
+#include "engine/base/memory.h"
+
+namespace swimscope::swim {
+
+namespace {
+
+/// Entries that one bucket gave to a draw and that go on to the next.
+struct TakenRun {
+    std::size_t transmits = 0;
+    std::size_t length = 0;
+    /// Among all that were drawn.
+    std::size_t begin = 0;
+    std::size_t count = 0;
+};
+
+}  // namespace
+
+void BroadcastQueue::reserve(std::size_t entries) {
+    base::reserveToFill(m_entries, entries);
+    base::reserveToFill(m_messages, entries);
+    base::reserveToFill(m_states, entries);
+    m_bySubject.resize(std::max(m_bySubject.size(), entries + 1));
+}
+
+std::uint32_t BroadcastQueue::allocate(Entry entry) {
+    std::uint32_t slot = 0;
+    if (m_free.empty()) {
+        slot = static_cast<std::uint32_t>(m_entries.size());
+        base::check(slot < BroadcastBucket::kMaxSlots);
+        m_entries.emplace_back();
+        m_messages.emplace_back();
+        m_states.emplace_back();
+    } else {
+        slot = m_free.back();
+        m_free.pop_back();
+    }
+    m_entries[slot] = entry;
+    return slot;
+}
+
+void BroadcastQueue::setMessage(std::uint32_t slot, SharedBytes bytes, std::size_t length,
+                                Ticket ticket) {
+    m_messages[slot] = std::move(bytes);
+    if (m_states[slot].hasTicket != 0) {
+        m_tickets.erase(slot);
+    }
+    m_states[slot] =
+        TransmitState{0, /*plain=*/false, ticket != 0, static_cast<std::uint32_t>(length)};
+    if (ticket != 0) {
+        m_tickets.emplace(slot, ticket);
+    }
+}
+
+void BroadcastQueue::encodeEntry(std::uint32_t slot, base::Bytes& out) const {
+    out.clear();
+    m_encoder(m_entries[slot].subject, out);
+    base::check(out.size() == messageLength(slot));
+}
+
+void BroadcastQueue::drop(std::uint32_t slot) {
+    Entry& entry = m_entries[slot];
+    if (entry.subject != kNoSubject) {
+        m_bySubject[entry.subject] = 0;
+    }
+    m_plainEntries -= m_states[slot].plain;
+    m_tickets.erase(slot);
+    entry = Entry{};
+    m_messages[slot] = nullptr;
+    m_free.push_back(slot);
+}
+
+void BroadcastQueue::release(Subject subject) {
+    if (subject < m_bySubject.size() && m_bySubject[subject] != 0) {
+        const std::uint32_t slot = m_bySubject[subject] - 1;
+        if (m_messages[slot] == nullptr) {
+            m_messages[slot] = SharedBytes::make();
+            encodeEntry(slot, m_messages[slot].edit());
+        }
+        m_entries[slot].subject = kNoSubject;
+        m_bySubject[subject] = 0;
+    }
+}
+
+void BroadcastQueue::insert(std::uint32_t slot) {
+    const std::size_t length = messageLength(slot);
+    ensureBucket(m_states[slot].transmitCount).add(length, {m_entries[slot].id, slot});
+    ++m_size;
+    m_bytes += length;
+    m_longest = std::max(m_longest, length);
+}
+
+BroadcastBucket& BroadcastQueue::ensureBucket(std::size_t transmits) {
+    if (m_buckets.size() <= transmits) {
+        m_buckets.resize(transmits + 1);
+    }
+    m_firstBucket = std::min(m_firstBucket, transmits);
+    return m_buckets[transmits];
+}
+
+void BroadcastQueue::subtractTotals(std::size_t entries, std::size_t bytes) {
+    m_bytes -= bytes;
+    m_size -= entries;
+    if (m_size == 0) {
+        // Ids start again whenever the queue is empty, even for a moment inside a draw.
+        m_lastId = 0;
+    }
+}
+
+void BroadcastQueue::erase(std::uint32_t slot) {
+    const std::size_t length = messageLength(slot);
+    m_buckets[m_states[slot].transmitCount].remove(length, {m_entries[slot].id, slot});
+    subtractTotals(1, length);
+}
+
+void BroadcastQueue::recordUpdate(std::uint32_t slot, bool finished, bool replaced) {
+    if (m_states[slot].hasTicket != 0) {
+        m_updates.push_back(
+            TicketUpdate{m_tickets.at(slot), m_states[slot].transmitCount, finished, replaced});
+    }
+}
+
+void BroadcastQueue::finish(std::uint32_t slot, bool replaced) {
+    recordUpdate(slot, /*finished=*/true, replaced);
+    drop(slot);
+}
+
+void BroadcastQueue::queue(Subject subject, SharedBytes bytes, Ticket ticket) {
+    const std::size_t length = bytes->size();
+    queue(subject, std::move(bytes), length, ticket);
+}
+
+void BroadcastQueue::queueLazy(Subject subject, std::size_t length, Ticket ticket) {
+    queue(subject, nullptr, length, ticket);
+}
+
+void BroadcastQueue::queue(Subject subject, SharedBytes bytes, std::size_t length, Ticket ticket) {
+    const std::uint64_t id = ++m_lastId;
+    if (subject != kNoSubject && subject >= m_bySubject.size()) {
+        m_bySubject.resize(subject + std::size_t{1});
+    }
+    std::uint32_t slot = 0;
+    if (subject != kNoSubject && m_bySubject[subject] != 0) {
+        // The newer news takes the place of the older.
+        slot = m_bySubject[subject] - 1;
+        erase(slot);
+        recordUpdate(slot, /*finished=*/true, /*replaced=*/true);
+        m_entries[slot].id = id;
+    } else {
+        slot = allocate(Entry{id, subject});
+        if (subject != kNoSubject) {
+            m_bySubject[subject] = slot + 1;
+        }
+    }
+    setMessage(slot, std::move(bytes), length, ticket);
+    insert(slot);
+}
+
+void BroadcastQueue::queuePlain(SharedBytes bytes, const Invalidates& invalidates, Ticket ticket) {
+    const std::uint64_t id = ++m_lastId;
+    if (invalidates && m_plainEntries > 0) {
+        std::vector<std::uint32_t> invalidated;
+        for (const BroadcastBucket& bucket : m_buckets) {
+            bucket.forEach([&](std::uint32_t slot) {
+                if (m_states[slot].plain && invalidates(*m_messages[slot])) {
+                    invalidated.push_back(slot);
+                }
+            });
+        }
+        for (const std::uint32_t slot : invalidated) {
+            erase(slot);
+            finish(slot, /*replaced=*/true);
+        }
+    }
+    ++m_plainEntries;
+    const std::size_t length = bytes->size();
+    const std::uint32_t slot = allocate(Entry{id, kNoSubject});
+    setMessage(slot, std::move(bytes), length, ticket);
+    m_states[slot].plain = true;
+    insert(slot);
+}
+
+void BroadcastQueue::markTransmitted(std::span<const BroadcastBucket::Item> run,
+                                     bool isLastTransmit, std::vector<base::BytesView>& out) {
+    // In a simulation of thousands every queue is cold: the entries are fetched side by side.
+    for (const BroadcastBucket::Item& item : run) {
+        base::prefetch(&m_messages[item.slot]);
+        base::prefetch(&m_states[item.slot]);
+    }
+    for (const BroadcastBucket::Item& item : run) {
+        if (m_messages[item.slot] != nullptr) {
+            out.emplace_back(*m_messages[item.slot]);
+        } else {
+            m_encoded.resize(std::max(m_encoded.size(), out.size() + 1));
+            base::Bytes& bytes = m_encoded[out.size()];
+            encodeEntry(item.slot, bytes);
+            out.emplace_back(bytes);
+        }
+        m_states[item.slot].transmitCount = m_states[item.slot].transmitCount + 1;
+        recordUpdate(item.slot, isLastTransmit, /*replaced=*/false);
+        if (isLastTransmit) {
+            m_retired.push_back(std::move(m_messages[item.slot]));
+            drop(item.slot);
+        }
+    }
+}
+
+void BroadcastQueue::takeForTransmit(std::size_t overhead, std::size_t limit,
+                                     std::uint32_t transmitLimit, std::size_t maxCount,
+                                     std::vector<base::BytesView>& out) {
+    m_retired.clear();
+    if (m_size == 0) {
+        return;
+    }
+    while (m_firstBucket < m_buckets.size() && m_buckets[m_firstBucket].empty()) {
+        ++m_firstBucket;
+    }
+    // What was taken is put back only after the draw, so that it is not taken twice. One draw at a
+    // time: the queues of a thread share the storage for it.
+    thread_local std::vector<BroadcastBucket::Item> taken;
+    thread_local std::vector<TakenRun> runs;
+    taken.clear();
+    runs.clear();
+    std::size_t used = 0;
+    for (std::size_t transmits = m_firstBucket;
+         transmits < m_buckets.size() && taken.size() < maxCount && limit > used + overhead;) {
+        const std::size_t begin = taken.size();
+        const BroadcastBucket::Run run =
+            m_buckets[transmits].takeRun(limit - used, overhead, maxCount - taken.size(), taken);
+        if (run.count == 0) {
+            ++transmits;
+            continue;
+        }
+        used += run.count * (overhead + run.length);
+        subtractTotals(run.count, run.count * run.length);
+        const bool isLastTransmit = transmits + 1 >= transmitLimit;
+        markTransmitted(std::span(taken).subspan(begin), isLastTransmit, out);
+        if (!isLastTransmit) {
+            runs.push_back({transmits + 1, run.length, begin, run.count});
+        }
+    }
+    for (const TakenRun& run : runs) {
+        ensureBucket(run.transmits)
+            .addRun(run.length, std::span(taken).subspan(run.begin, run.count));
+        m_size += run.count;
+        m_bytes += run.count * run.length;
+    }
+}
+
+void BroadcastQueue::dropLonger(std::size_t length) {
+    if (m_longest <= length) {
+        return;
+    }
+    m_longest = length;
+    for (BroadcastBucket& bucket : m_buckets) {
+        while (!bucket.empty() && messageLength(bucket.longest()) > length) {
+            const std::uint32_t slot = bucket.longest();
+            erase(slot);
+            finish(slot, /*replaced=*/true);
+        }
+    }
+}
+
+void BroadcastQueue::prune(std::size_t max, std::size_t maxBytes) {
+    while (m_size > max || m_bytes > maxBytes) {
+        while (m_buckets.back().empty()) {
+            m_buckets.pop_back();
+        }
+        const std::uint32_t slot = m_buckets.back().last();
+        erase(slot);
+        finish(slot, /*replaced=*/true);
+    }
+}
+
+void BroadcastQueue::prefetch() const {
+    // A draw rarely gets further, and puts back into the bucket after it.
+    constexpr std::size_t kBuckets = 6;
+    const std::size_t end = std::min(m_firstBucket + kBuckets, m_buckets.size());
+    for (std::size_t i = m_firstBucket; i < end; ++i) {
+        base::prefetch(&m_buckets[i]);
+    }
+}
+
+void BroadcastQueue::reset() {
+    prune(0);
+}
+
+void BroadcastQueue::takeUpdates(std::vector<TicketUpdate>& out) {
+    out.clear();
+    if (!m_updates.empty()) {
+        out.swap(m_updates);
+    }
+}
+
+}  // namespace swimscope::swim

@@ -1,0 +1,140 @@
+#include "engine/swim/gossip/broadcast_tickets.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/swim/limits.h"
+
+namespace swimscope::swim {
+
+namespace {
+
+using RelayedBy = Broadcast::RelayedBy;
+
+BroadcastCoverage computeCoverage(const MemberTable& table, Slot self,
+                                  const std::set<base::Endpoint>& sentTo) {
+    BroadcastCoverage coverage;
+    table.forEach([&](Slot row) {
+        const State state = table.state(row);
+        if (row != self && (state == State::Alive || state == State::Suspect)) {
+            ++coverage.peers;
+            coverage.sentTo += sentTo.count(sendAddress(table.identity(row)));
+        }
+    });
+    return coverage;
+}
+
+base::Phrase describeCoverage(const BroadcastCoverage& coverage) {
+    if (coverage.peers == 0) {
+        return base::phrase("there is nobody else to tell");
+    }
+    return coverage.sentTo == coverage.peers
+               ? base::counted(coverage.peers, "sent to {0} other member, the only one",
+                               "sent to all {0} other members")
+               : base::phrase("sent to {0} of {1} other members", coverage.sentTo, coverage.peers);
+}
+
+/// What becomes of the others, once nothing more is sent.
+base::Phrase describeRelaying(const base::Phrase& sent, RelayedBy relayedBy) {
+    switch (relayedBy) {
+        case RelayedBy::None:
+            return base::phrase("{0}; memberlist does not pass it on", sent);
+        case RelayedBy::Swimscope:
+            return base::phrase("{0}; only nodes of Swimscope pass it on", sent);
+        case RelayedBy::All:
+            return base::phrase("{0}, and these pass it on", sent);
+    }
+    return sent;
+}
+
+/// What happened to a broadcast, for whoever sent it.
+CommandResult makeResult(const BroadcastQueue::TicketUpdate& update,
+                         const BroadcastCoverage& coverage, RelayedBy relayedBy) {
+    const bool reachedAll = coverage.sentTo == coverage.peers;
+    CommandResult result{
+        0, update.finished, /*ok=*/true, describeCoverage(coverage), std::nullopt, coverage};
+    if (update.replaced) {
+        result.ok = false;
+        result.text = base::phrase("dropped from the full queue; {0}", result.text);
+    } else if (update.finished && !reachedAll) {
+        result.ok = relayedBy != RelayedBy::None;
+        result.text = describeRelaying(describeCoverage(coverage), relayedBy);
+    }
+    return result;
+}
+
+}  // namespace
+
+void BroadcastTickets::handleUpdate(std::span<const BroadcastQueue::TicketUpdate> updates,
+                                    const base::Endpoint* to) {
+    for (const auto& item : updates) {
+        handleUpdate(item, to);
+    }
+}
+
+BroadcastTickets::Ticket BroadcastTickets::issue(Purpose purpose, CommandId command,
+                                                 base::Duration timeout,
+                                                 Broadcast::RelayedBy relayedBy) {
+    const Ticket ticket = ++m_lastTicket;
+    m_pending.emplace(ticket, PendingCommand{purpose, command, m_core.now, relayedBy});
+    if (timeout > base::Duration{}) {
+        m_core.timers.set({TimerKind::Ticket, ticket},
+                          m_core.now + std::min(timeout, kMaxCommandTimeout));
+    }
+    return ticket;
+}
+
+void BroadcastTickets::handleUpdate(const BroadcastQueue::TicketUpdate& update,
+                                    const base::Endpoint* to) {
+    const auto found = m_pending.find(update.ticket);
+    if (found == m_pending.end()) {
+        return;
+    }
+    if (to != nullptr && !update.replaced) {
+        found->second.sentTo.insert(*to);
+    }
+    const PendingCommand pending = found->second;
+    if (pending.purpose == Purpose::Broadcast) {
+        CommandResult result = makeResult(
+            update, computeCoverage(m_core.table, m_core.self, pending.sentTo), pending.relayedBy);
+        result.id = pending.command;
+        result.elapsed =
+            update.finished ? std::optional(m_core.now - pending.startedAt) : std::nullopt;
+        m_core.emit(std::move(result));
+    }
+    if (!update.finished) {
+        return;
+    }
+    m_pending.erase(found);
+    m_core.timers.cancel({TimerKind::Ticket, update.ticket});
+    finish(pending);
+}
+
+void BroadcastTickets::finish(const PendingCommand& pending) {
+    const base::Duration elapsed = m_core.now - pending.startedAt;
+    if (pending.purpose == Purpose::Leave) {
+        m_core.emitResult(pending.command, true, base::phrase("left; the others have been told"),
+                          elapsed);
+    } else if (pending.purpose == Purpose::Update) {
+        m_core.emitResult(pending.command, true,
+                          base::phrase("announced with incarnation {0}", m_core.incarnation),
+                          elapsed);
+    }
+}
+
+void BroadcastTickets::handleTimeout(Ticket ticket) {
+    const auto found = m_pending.find(ticket);
+    if (found == m_pending.end()) {
+        return;
+    }
+    const PendingCommand pending = found->second;
+    m_pending.erase(found);
+    const bool leaving = pending.purpose == Purpose::Leave;
+    m_core.emitResult(
+        pending.command, false,
+        leaving ? base::phrase("left, but the timeout came before the others were all told")
+                : base::phrase("announced, but the timeout came before the others were all told"),
+        m_core.now - pending.startedAt);
+}
+
+}  // namespace swimscope::swim

@@ -1,0 +1,195 @@
+#include "engine/swim/membership/identity_pool.h"
+
+#include <algorithm>
+#include <cstring>
+#include <utility>
+
+#include "engine/base/check.h"
+#include "engine/base/memory.h"
+
+namespace swimscope::swim {
+
+namespace {
+
+/// At most eight bytes as a number.
+std::uint64_t loadWord(const char* text, std::size_t size) {
+    const auto half = [](const char* from) {
+        std::uint32_t word = 0;
+        std::memcpy(&word, from, sizeof word);
+        return std::uint64_t{word};
+    };
+    if (size >= 4) {
+        // The halves overlap in the middle.
+        return half(text) << 32 | half(text + size - 4);
+    }
+    std::uint64_t word = 0;
+    for (std::size_t i = 0; i < size; ++i) {
+        word = word << 8 | static_cast<std::uint8_t>(text[i]);
+    }
+    return word;
+}
+
+std::uint64_t mixHash(std::uint64_t state, std::uint64_t word) {
+    state = (state ^ word) * 0x9e3779b97f4a7c15u;
+    return state ^ state >> 32;
+}
+
+/// As ==, but short names are compared in place.
+bool sameText(std::string_view a, std::string_view b) {
+    if (a.size() != b.size()) {
+        return false;
+    }
+    return a.size() <= 8 ? loadWord(a.data(), a.size()) == loadWord(b.data(), b.size()) : a == b;
+}
+
+}  // namespace
+
+std::uint32_t IdentityPool::hashName(std::string_view name) {
+    std::uint64_t state = name.size();
+    while (name.size() > 8) {
+        state = mixHash(state, loadWord(name.data(), 8));
+        name.remove_prefix(8);
+    }
+    return static_cast<std::uint32_t>(mixHash(state, loadWord(name.data(), name.size())));
+}
+
+std::uint32_t IdentityPool::guessName(std::uint32_t hash) const {
+    if (m_index.empty()) {
+        return kNone;
+    }
+    const std::size_t mask = m_index.size() - 1;
+    std::size_t i = hash & mask;
+    while (m_index[i].name != kNone && m_index[i].hash != hash) {
+        i = (i + 1) & mask;
+    }
+    return m_index[i].name;
+}
+
+std::uint32_t IdentityPool::findName(std::string_view name, std::uint32_t hash) const {
+    if (m_index.empty()) {
+        return kNone;
+    }
+    const std::size_t mask = m_index.size() - 1;
+    for (std::size_t i = hash & mask; m_index[i].name != kNone; i = (i + 1) & mask) {
+        if (m_index[i].hash == hash && sameText(m_names[m_index[i].name].latest->name(), name)) {
+            return m_index[i].name;
+        }
+    }
+    return kNone;
+}
+
+std::uint32_t IdentityPool::intern(const IdentityView& view) {
+    const std::uint32_t hash = hashName(view.name);
+    std::uint32_t name = findName(view.name, hash);
+    if (name == kNone) {
+        name = addName(hash);
+    } else if (m_names[name].latestId != kNone && m_names[name].latest->matches(view)) {
+        return m_names[name].latestId;
+    }
+    return addIdentity(name, view);
+}
+
+std::uint32_t IdentityPool::addName(std::uint32_t hash) {
+    std::uint32_t name = 0;
+    if (m_freeNames.empty()) {
+        name = static_cast<std::uint32_t>(m_names.size());
+        m_names.emplace_back();
+    } else {
+        name = m_freeNames.back();
+        m_freeNames.pop_back();
+    }
+    ++m_used;
+    growIndex(m_used);
+    insertIntoIndex({name, hash});
+    return name;
+}
+
+std::uint32_t IdentityPool::addIdentity(std::uint32_t name, const IdentityView& view) {
+    std::uint32_t id = 0;
+    if (m_freeIdentities.empty()) {
+        id = static_cast<std::uint32_t>(m_identities.size());
+        m_identities.emplace_back();
+    } else {
+        id = m_freeIdentities.back();
+        m_freeIdentities.pop_back();
+    }
+    m_identities[id] = Slot{Identity::create(view), name, 0};
+    Name& entry = m_names[name];
+    entry.latest = m_identities[id].ref;
+    entry.latestId = id;
+    ++entry.identities;
+    return id;
+}
+
+void IdentityPool::release(std::uint32_t identity) {
+    if (m_retention == Retention::Always) {
+        return;
+    }
+    base::check(m_identities[identity].refCount > 0);
+    if (--m_identities[identity].refCount > 0) {
+        return;
+    }
+    const std::uint32_t name = m_identities[identity].name;
+    m_identities[identity] = Slot{};
+    m_freeIdentities.push_back(identity);
+    Name& entry = m_names[name];
+    if (entry.latestId == identity) {
+        entry.latestId = kNone;
+    }
+    if (--entry.identities == 0) {
+        removeName(name);
+    }
+}
+
+void IdentityPool::removeName(std::uint32_t name) {
+    const std::size_t mask = m_index.size() - 1;
+    std::size_t hole = hashName(m_names[name].latest->name()) & mask;
+    while (m_index[hole].name != name) {
+        hole = (hole + 1) & mask;
+    }
+    // What follows in the same run moves up, so that no lookup stops at the hole.
+    for (std::size_t i = (hole + 1) & mask; m_index[i].name != kNone; i = (i + 1) & mask) {
+        const std::size_t home = m_index[i].hash & mask;
+        if (((i - home) & mask) >= ((i - hole) & mask)) {
+            m_index[hole] = m_index[i];
+            hole = i;
+        }
+    }
+    m_index[hole] = IndexEntry{};
+    m_names[name] = Name{};
+    m_freeNames.push_back(name);
+    --m_used;
+}
+
+void IdentityPool::insertIntoIndex(IndexEntry indexEntry) {
+    const std::size_t mask = m_index.size() - 1;
+    std::size_t i = indexEntry.hash & mask;
+    while (m_index[i].name != kNone) {
+        i = (i + 1) & mask;
+    }
+    m_index[i] = indexEntry;
+}
+
+void IdentityPool::reserve(std::size_t names) {
+    base::reserveToFill(m_names, names);
+    base::reserveToFill(m_identities, names);
+    growIndex(names);
+}
+
+void IdentityPool::growIndex(std::size_t names) {
+    std::size_t size = std::max<std::size_t>(m_index.size(), 16);
+    while (names * 2 > size) {
+        size *= 2;
+    }
+    if (size == m_index.size()) {
+        return;
+    }
+    const std::vector<IndexEntry> old = std::exchange(m_index, std::vector<IndexEntry>(size));
+    for (const IndexEntry& indexEntry : old) {
+        if (indexEntry.name != kNone) {
+            insertIntoIndex(indexEntry);
+        }
+    }
+}
+
+}  // namespace swimscope::swim

@@ -1,0 +1,277 @@
+#include "engine/swim/probe/prober.h"
+
+#include <utility>
+
+#include "engine/swim/limits.h"
+#include "engine/swim/reply_address.h"
+#include "engine/wire/message_codec.h"
+
+namespace swimscope::swim {
+
+void Prober::start() {
+    const base::Duration interval = m_core.options.probeInterval;
+    if (interval > base::Duration{}) {
+        m_tickAt = m_core.now + m_core.stagger(interval);
+        m_core.timers.set({TimerKind::ProbeTick, 0}, m_tickAt);
+    }
+}
+
+void Prober::tick() {
+    m_tickAt += m_core.options.probeInterval;
+    if (m_tickAt <= m_core.now) {
+        // Ticks that were slept through are lost.
+        m_tickAt = m_core.now + m_core.options.probeInterval;
+    }
+    m_core.timers.set({TimerKind::ProbeTick, 0}, m_tickAt);
+    if (m_probe) {
+        m_tickPending = true;
+        return;
+    }
+    startProbe();
+}
+
+Slot Prober::pickTarget() {
+    for (std::size_t attempts = 0; attempts < m_core.table.size(); ++attempts) {
+        const Slot row = m_core.table.nextInRound(m_core.random);
+        if (row == MemberTable::kNone) {
+            m_updater.reap();
+            continue;
+        }
+        const State state = m_core.table.state(row);
+        if (row != m_core.self && (state == State::Alive || state == State::Suspect)) {
+            return row;
+        }
+    }
+    return MemberTable::kNone;
+}
+
+void Prober::startProbe() {
+    const Slot row = pickTarget();
+    if (row == MemberTable::kNone) {
+        return;
+    }
+    const MemberRef member = m_core.table.view(row);
+    ++m_core.counters.probes;
+    m_target = sendAddress(*member.identity);
+    m_probe.emplace(std::string(member.name()), member.incarnation, m_core.nextSeqNo(), m_core.now,
+                    m_core.now + m_core.awareness.scale(m_core.options.probeInterval));
+    if (m_core.awareness.score() > 0) {
+        ++m_core.counters.probesDegraded;
+    }
+    m_core.timers.set({TimerKind::ProbeDeadline, 0}, m_probe->deadline());
+    if (!isSendable(m_target)) {
+        return probeIndirectly();
+    }
+    m_core.timers.set({TimerKind::ProbeTimeout, 0}, m_core.now + m_core.options.probeTimeout);
+    const base::Bytes ping = encodePing(m_probe->seqNo(), member.name());
+    if (member.state == State::Alive || !m_core.options.buddySystem) {
+        return m_gossip.sendWithPiggyback(m_target, ping);
+    }
+    // Whoever is suspected hears it at once, so that it can refute.
+    const base::Bytes suspect =
+        wire::encoded(wire::Suspect{member.incarnation, member.name(), m_core.options.name});
+    const base::BytesView messages[] = {ping, suspect};
+    m_gossip.send(m_target, messages, /*crc=*/member.identity->versions().pMax >= 5);
+}
+
+void Prober::probeIndirectly() {
+    if (!m_probe || m_probe->step() != Probe::Step::Direct) {
+        return;
+    }
+    m_core.timers.cancel({TimerKind::ProbeTimeout, 0});
+    m_probe->startIndirect();
+    const Slot row = m_core.table.find(m_probe->node());
+    if (row == MemberTable::kNone) {
+        return;
+    }
+    const auto canRelay = [this, row](Slot other) {
+        return m_core.table.state(other) == State::Alive && other != row && other != m_core.self &&
+               isSendable(sendAddress(m_core.table.identity(other)));
+    };
+    const Identity& target = m_core.table.identity(row);
+    for (const Slot slot :
+         m_core.table.choose(m_core.options.indirectChecks, m_core.random, canRelay)) {
+        const Identity& helper = m_core.table.identity(slot);
+        wire::IndirectPing request;
+        request.seqNo = m_probe->seqNo();
+        request.target = target.ipBytes();
+        request.port = target.address().port;
+        request.node = m_probe->node();
+        request.nack = helper.versions().pMax >= 4;
+        request.sourceAddr = m_core.options.advertise.ip.bytes();
+        request.sourcePort = m_core.options.advertise.port;
+        request.sourceNode = m_core.options.name;
+        if (request.nack) {
+            m_probe->expectNack();
+        }
+        m_gossip.sendWithPiggyback(sendAddress(helper), wire::encoded(request));
+    }
+    if (target.versions().pMax >= 3 && isSendable(m_target)) {
+        sendTcpPing();
+    }
+}
+
+void Prober::handleProbeAck(base::BytesView payload) {
+    ProbeAnswered event{m_probe->node(), ProbeKind::Direct, m_probe->roundTrip(m_core.now), {}};
+    if (m_probe->step() == Probe::Step::Direct) {
+        event.payload = base::toBytes(payload);
+    } else {
+        event.kind = ProbeKind::Indirect;
+    }
+    m_core.emit(std::move(event));
+    m_core.applyHealth(-1);
+    finishProbe();
+}
+
+void Prober::finishProbe() {
+    m_core.timers.cancel({TimerKind::ProbeTimeout, 0});
+    m_core.timers.cancel({TimerKind::ProbeDeadline, 0});
+    m_core.counters.probeTimes.add(m_core.now - m_probe->sentAt());
+    const auto stream = m_probe->stream();
+    m_probe.reset();
+    if (stream) {
+        m_exchanges.close(*stream);
+    }
+    if (std::exchange(m_tickPending, false)) {
+        startProbe();
+    }
+}
+
+void Prober::handleDeadline() {
+    if (!m_probe) {
+        return;
+    }
+    // With a probe timeout as long as the interval the indirect step never came.
+    probeIndirectly();
+    const Probe probe = *m_probe;
+    if (probe.hasStreamAck()) {
+        m_core.emit(ProbeAnswered{probe.node(), ProbeKind::Stream, std::nullopt, {}});
+        m_core.emit(UdpBlocked{probe.node()});
+        m_core.applyHealth(-1);
+        return finishProbe();
+    }
+    ++m_core.counters.probesFailed;
+    m_core.emit(ProbeFailed{probe.node(), probe.nacksExpected(), probe.nacksReceived()});
+    m_updater.handleSuspect(probe.incarnation(), probe.node(), m_core.options.name);
+    m_core.applyHealth(probe.failureDelta());
+    finishProbe();
+}
+
+void Prober::ping(CommandId id, const SendPing& command) {
+    const auto to = m_core.resolveTarget(id, command.node, command.to);
+    if (!to) {
+        return;
+    }
+    const std::uint32_t seqNo = m_core.nextSeqNo();
+    m_appPings.insert_or_assign(seqNo, AppPing{id, command.node, *to, m_core.now});
+    m_core.timers.set({TimerKind::AppPing, seqNo}, m_core.now + m_core.options.probeTimeout);
+    m_gossip.sendWithPiggyback(*to, encodePing(seqNo, command.node));
+}
+
+base::Bytes Prober::encodePing(std::uint32_t seqNo, std::string_view node) const {
+    wire::Ping ping;
+    ping.seqNo = seqNo;
+    ping.node = node;
+    ping.sourceAddr = m_core.options.advertise.ip.bytes();
+    ping.sourcePort = m_core.options.advertise.port;
+    ping.sourceNode = m_core.options.name;
+    return wire::encoded(ping);
+}
+
+void Prober::sendTcpPing() {
+    const auto& disabled = m_core.options.disableTcpPingsFor;
+    const base::Duration remaining = m_probe->deadline() - m_core.now;
+    if (m_core.options.disableTcpPings || (disabled && disabled(m_probe->node())) ||
+        remaining <= base::Duration{}) {
+        return;
+    }
+    m_probe->setStream(m_exchanges.ping(m_target, m_probe->seqNo(), m_probe->node(),
+                                        encodePing(m_probe->seqNo(), m_probe->node()), remaining));
+}
+
+void Prober::handlePingTimeout(std::uint32_t seqNo) {
+    const auto found = m_appPings.find(seqNo);
+    if (found != m_appPings.end()) {
+        const AppPing ping = std::move(found->second);
+        m_appPings.erase(found);
+        m_core.emitResult(ping.command, false, base::phrase("no response from {0}", ping.node));
+    }
+}
+
+void Prober::relay(const wire::IndirectPing& request, const base::Endpoint& target,
+                   const base::Endpoint& requester) {
+    if (m_relays.size() >= kMaxRelays) {
+        return m_core.reject(m_core.source,
+                             base::phrase("indirect ping dropped: too many are under way"));
+    }
+    const std::uint32_t seqNo = m_core.nextSeqNo();
+    m_relays.insert_or_assign(seqNo, Relay{requester, request.seqNo, request.nack});
+    m_core.timers.set({TimerKind::Relay, seqNo}, m_core.now + m_core.options.probeTimeout);
+    m_gossip.sendWithPiggyback(target, encodePing(seqNo, request.node));
+}
+
+void Prober::handleRelayTimeout(std::uint32_t seqNo) {
+    const auto found = m_relays.find(seqNo);
+    if (found == m_relays.end()) {
+        return;
+    }
+    const Relay relay = found->second;
+    m_relays.erase(found);
+    if (relay.nack) {
+        m_gossip.sendWithPiggyback(relay.requester, wire::encoded(wire::Nack{relay.seqNo}));
+    }
+}
+
+void Prober::handleAck(std::uint32_t seqNo, base::BytesView payload) {
+    if (m_probe && m_probe->seqNo() == seqNo) {
+        return handleProbeAck(payload);
+    }
+    if (const auto found = m_appPings.find(seqNo); found != m_appPings.end()) {
+        const AppPing ping = std::move(found->second);
+        m_appPings.erase(found);
+        m_core.timers.cancel({TimerKind::AppPing, seqNo});
+        const base::Duration elapsed = m_core.now - ping.sentAt;
+        m_core.emit(
+            ProbeAnswered{ping.node, ProbeKind::Application, elapsed, base::toBytes(payload)});
+        return m_core.emitResult(ping.command, true, base::phrase("answer from {0}", ping.node),
+                                 elapsed);
+    }
+    if (const auto found = m_relays.find(seqNo); found != m_relays.end()) {
+        const Relay relay = found->second;
+        m_relays.erase(found);
+        m_core.timers.cancel({TimerKind::Relay, seqNo});
+        m_gossip.sendWithPiggyback(relay.requester,
+                                   wire::encoded(wire::Ack{relay.seqNo, std::nullopt}));
+    }
+}
+
+void Prober::handleNack(std::uint32_t seqNo) {
+    if (m_probe && m_probe->seqNo() == seqNo) {
+        m_probe->recordNack();
+    }
+}
+
+void Prober::handleStreamAck(std::uint32_t seqNo) {
+    if (m_probe && m_probe->seqNo() == seqNo) {
+        m_probe->recordStreamAck();
+    }
+}
+
+void Prober::handleSendFailure(const base::Endpoint& to, const io::NetworkError& error) {
+    if (m_probe && m_probe->step() == Probe::Step::Direct && to == m_target) {
+        probeIndirectly();
+    }
+    for (auto it = m_appPings.begin(); it != m_appPings.end();) {
+        if (it->second.to == to) {
+            m_core.timers.cancel({TimerKind::AppPing, it->first});
+            m_core.emitResult(it->second.command, false,
+                              base::phrase("the ping to {0} could not be sent: {1}",
+                                           it->second.node, error.reason));
+            it = m_appPings.erase(it);
+        } else {
+            ++it;
+        }
+    }
+}
+
+}  // namespace swimscope::swim

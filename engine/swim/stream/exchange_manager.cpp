@@ -1,0 +1,404 @@
+#include "engine/swim/stream/exchange_manager.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "engine/swim/limits.h"
+#include "engine/swim/reply_address.h"
+#include "engine/wire/message_codec.h"
+
+namespace swimscope::swim {
+
+namespace {
+
+using Progress = wire::StreamDecoder::Progress;
+
+PushPullSize measure(const Exchange& exchange, const wire::PushPull& state) {
+    return {state.nodes.size(), state.userState.size(), exchange.decoder().received()};
+}
+
+PushPullSize measure(const TableState& state) {
+    return {state.table.size(), state.userState.size(), state.size()};
+}
+
+}  // namespace
+
+io::ExchangeId ExchangeManager::pushPull(const base::Endpoint& to, std::uint64_t join,
+                                         std::string_view node) {
+    const auto id = nextId();
+    open(Exchange::pushPull(id, to, join, m_core.security).withNode(node),
+         m_core.options.tcpTimeout);
+    return id;
+}
+
+io::ExchangeId ExchangeManager::ping(const base::Endpoint& to, std::uint32_t seqNo,
+                                     std::string_view node, base::Bytes request,
+                                     base::Duration timeout) {
+    const auto id = nextId();
+    open(Exchange::tcpPing(id, to, seqNo, std::move(request), m_core.security).withNode(node),
+         timeout);
+    return id;
+}
+
+void ExchangeManager::sendMessage(const base::Endpoint& to, const std::string& node,
+                                  CommandId command, base::BytesView bytes) {
+    open(Exchange::userMessage(nextId(), to, node, command, bytes.size(),
+                               wire::encodeUserStream(bytes), m_core.security),
+         m_core.options.tcpTimeout);
+}
+
+Exchange* ExchangeManager::find(io::ExchangeId id) {
+    const auto found = m_exchanges.find(id);
+    return found == m_exchanges.end() ? nullptr : &found->second;
+}
+
+void ExchangeManager::open(Exchange exchange, base::Duration timeout) {
+    const auto id = exchange.id();
+    ++m_core.counters.streamsOut;
+    m_core.actions.emplace_back(io::OpenStream{id, exchange.peer(), timeout, exchange.node()});
+    // The driver gives up dialling by itself; this only guards against one that forgets.
+    m_core.timers.set({TimerKind::Exchange, id.value},
+                      m_core.now + timeout + m_core.options.tcpTimeout);
+    exchange.setStartedAt(m_core.now);
+    m_exchanges.emplace(id, std::move(exchange));
+}
+
+void ExchangeManager::send(io::ExchangeId id, base::Bytes bytes) {
+    m_core.counters.streamBytesOut += bytes.size();
+    m_core.actions.emplace_back(io::SendOnStream{id, std::move(bytes)});
+}
+
+void ExchangeManager::write(const Exchange& exchange, base::BytesView message) {
+    send(exchange.id(), wire::encodeStream(message, m_core.security,
+                                           m_core.options.enableCompression, m_core.nonce()));
+}
+
+void ExchangeManager::writeState(const Exchange& exchange, bool join) {
+    base::Bytes bytes =
+        wire::sealStream(m_state.encodeLocalState(join), m_core.security, m_core.nonce());
+    m_core.counters.sizeLocal = bytes.size();
+    send(exchange.id(), std::move(bytes));
+}
+
+void ExchangeManager::remove(io::ExchangeId id) {
+    const auto found = m_exchanges.find(id);
+    if (found == m_exchanges.end()) {
+        return;
+    }
+    if (found->second.kind() == Exchange::Kind::Inbound) {
+        --m_inbound;
+        m_inboundBytes -= found->second.decoder().received();
+        m_servedPushPulls -= found->second.servesPushPull() ? 1 : 0;
+    }
+    if (found->second.kind() == Exchange::Kind::PushPull) {
+        m_core.counters.pushPullTimes.add(m_core.now - found->second.startedAt());
+    }
+    m_core.timers.cancel({TimerKind::Exchange, id.value});
+    m_exchanges.erase(found);
+}
+
+void ExchangeManager::close(io::ExchangeId id) {
+    if (find(id) != nullptr) {
+        remove(id);
+        m_core.actions.emplace_back(io::CloseStream{id});
+    }
+}
+
+void ExchangeManager::handleAccepted(io::ExchangeId id, const base::Endpoint& from) {
+    ++m_core.counters.streamsIn;
+    if (!m_core.started || m_inbound >= kMaxInboundStreams) {
+        m_core.actions.emplace_back(io::CloseStream{id});
+        m_core.reject(from, m_core.started
+                                ? base::phrase("stream closed: too many are open")
+                                : base::phrase("stream closed: the node has not been started"));
+    } else {
+        ++m_inbound;
+        m_exchanges.emplace(id, Exchange::inbound(id, from, m_core.security));
+        m_core.timers.set({TimerKind::Exchange, id.value}, m_core.now + m_core.options.tcpTimeout);
+    }
+}
+
+void ExchangeManager::handleOpened(io::ExchangeId id) {
+    Exchange* exchange = find(id);
+    if (exchange == nullptr || exchange->opened()) {
+        return;
+    }
+    exchange->setOpened();
+    if (exchange->kind() == Exchange::Kind::TcpPing) {
+        m_core.timers.cancel({TimerKind::Exchange, id.value});
+    } else {
+        m_core.timers.set({TimerKind::Exchange, id.value}, m_core.now + m_core.options.tcpTimeout);
+    }
+    if (!m_core.security.label.empty()) {
+        send(id, wire::encodeLabelHeader(m_core.security));
+    }
+    if (exchange->kind() == Exchange::Kind::PushPull) {
+        const bool join = exchange->join() != 0;
+        return m_state.exchangesTables() ? sendTable(id, join) : writeState(*exchange, join);
+    }
+    write(*exchange, exchange->request());
+}
+
+void ExchangeManager::handleData(io::ExchangeId id, base::BytesView bytes) {
+    Exchange* exchange = find(id);
+    if (exchange == nullptr) {
+        return;
+    }
+    exchange->setLastDataAt(m_core.now);
+    m_core.counters.streamBytesIn += bytes.size();
+    const std::size_t before = exchange->decoder().received();
+    const Progress progress = exchange->decoder().feed(bytes);
+    if (exchange->kind() == Exchange::Kind::Inbound) {
+        m_inboundBytes += exchange->decoder().received() - before;
+        if (m_inboundBytes > kMaxInboundBytes && progress == Progress::NeedMore) {
+            m_core.reject(exchange->peer(),
+                          base::phrase("stream closed: unfinished streams hold too many bytes"));
+            return close(id);
+        }
+        if (!admitPushPull(*exchange)) {
+            return close(id);
+        }
+    }
+    handleProgress(*exchange, progress);
+}
+
+bool ExchangeManager::admitPushPull(Exchange& exchange) {
+    if (exchange.servesPushPull() || exchange.decoder().type() != wire::MessageType::PushPull) {
+        return true;
+    }
+    // Who begins a push/pull and falls silent must not keep out those who bring theirs.
+    if (m_servedPushPulls >= kMaxServedPushPulls) {
+        const auto stalled = std::min_element(
+            m_exchanges.begin(), m_exchanges.end(), [](const auto& a, const auto& b) {
+                return std::pair(!a.second.servesPushPull(), a.second.lastDataAt()) <
+                       std::pair(!b.second.servesPushPull(), b.second.lastDataAt());
+            });
+        if (m_core.now - stalled->second.lastDataAt() >= kPushPullStallTime) {
+            ++m_core.counters.streamFaults;
+            close(stalled->first);
+        }
+    }
+    if (m_servedPushPulls >= kMaxServedPushPulls) {
+        ++m_core.counters.pushPullsRefused;
+        m_core.reject(exchange.peer(),
+                      base::phrase("push/pull closed without an answer: {0} are being served",
+                                   m_servedPushPulls));
+        return false;
+    }
+    ++m_servedPushPulls;
+    exchange.setServesPushPull();
+    return true;
+}
+
+void ExchangeManager::handleEnded(io::ExchangeId id) {
+    Exchange* exchange = find(id);
+    if (exchange == nullptr) {
+        return;
+    }
+    if (exchange->kind() == Exchange::Kind::UserMessage && exchange->decoder().received() == 0) {
+        completeUserMessage(*exchange, exchange->opened(),
+                            base::phrase("the peer closed the stream cleanly"));
+        close(id);
+    } else {
+        handleProgress(*exchange, exchange->decoder().endOfInput());
+    }
+}
+
+void ExchangeManager::handleProgress(Exchange& exchange, Progress progress) {
+    switch (progress) {
+        case Progress::NeedMore:
+            return;
+        case Progress::Done:
+            if (exchange.kind() == Exchange::Kind::Inbound) {
+                return handleRequest(exchange);
+            }
+            return handleResponse(exchange);
+        case Progress::Failed:
+            return handleDecodeFailure(exchange);
+    }
+}
+
+void ExchangeManager::handleRequest(Exchange& exchange) {
+    const wire::StreamMessage& message = exchange.decoder().message();
+    if (const auto* request = std::get_if<wire::PushPull>(&message)) {
+        // Our state goes out before theirs is merged: they learn it even when we refuse theirs.
+        const bool join = request->header.join;
+        writeState(exchange, join);
+        mergeRequest(exchange, *request, join, measure(exchange, *request));
+    } else if (const auto* user = std::get_if<wire::UserMessage>(&message)) {
+        if (!user->bytes.empty()) {
+            m_core.emit(MessageReceived{exchange.peer(), Via::Stream, base::toBytes(user->bytes)});
+        }
+    } else if (const auto* ping = std::get_if<wire::Ping>(&message)) {
+        if (ping->node.empty() || m_core.isSelf(ping->node)) {
+            write(exchange, wire::encoded(wire::Ack{ping->seqNo, std::nullopt}));
+        } else {
+            ++m_core.counters.misdirectedPings;
+        }
+    } else {
+        m_core.reject(exchange.peer(), base::phrase("a stream that asks nothing"));
+    }
+    close(exchange.id());
+}
+
+void ExchangeManager::handleResponse(Exchange& exchange) {
+    const wire::StreamMessage& message = exchange.decoder().message();
+    const auto id = exchange.id();
+    if (const auto* err = std::get_if<wire::Err>(&message)) {
+        failOutbound(exchange,
+                     base::phrase("{0} answered with an error: {1}", exchange.peer().toString(),
+                                  base::truncateText(err->error, kMaxReasonBytes)));
+    } else if (const auto* ack = std::get_if<wire::Ack>(&message);
+               ack != nullptr && exchange.kind() == Exchange::Kind::TcpPing) {
+        if (ack->seqNo == exchange.seqNo()) {
+            m_listener.onPingAcked(ack->seqNo);
+        }
+    } else if (const auto* answer = std::get_if<wire::PushPull>(&message);
+               answer != nullptr && exchange.kind() == Exchange::Kind::PushPull) {
+        mergeResponse(exchange, *answer, measure(exchange, *answer));
+    } else {
+        failOutbound(exchange,
+                     base::phrase("{0} answered with something else", exchange.peer().toString()));
+    }
+    // A join goes on to its next seed in the calls above; only this exchange ends here.
+    close(id);
+}
+
+void ExchangeManager::handleDecodeFailure(Exchange& exchange) {
+    ++m_core.counters.streamFaults;
+    const auto id = exchange.id();
+    const wire::StreamDecoder& decoder = exchange.decoder();
+    if (exchange.kind() != Exchange::Kind::Inbound) {
+        failOutbound(exchange, exchange.describeFault());
+    } else if (decoder.fault() != wire::StreamFault::Truncated || decoder.received() > 0) {
+        m_core.reject(exchange.peer(), exchange.describeFault());
+        if (decoder.needsErrResponse()) {
+            write(exchange, wire::encoded(wire::Err{decoder.reason()}));
+        }
+    }
+    close(id);
+}
+
+void ExchangeManager::handleFailed(io::ExchangeId id, const io::NetworkError& error) {
+    Exchange* exchange = find(id);
+    if (exchange == nullptr) {
+        return;
+    }
+    if (exchange->kind() == Exchange::Kind::Inbound) {
+        ++m_core.counters.streamFaults;
+    } else {
+        failOutbound(*exchange, exchange->describeConnectionError(error.reason));
+    }
+    remove(id);
+}
+
+void ExchangeManager::handleTimeout(io::ExchangeId id) {
+    Exchange* exchange = find(id);
+    if (exchange == nullptr) {
+        return;
+    }
+    const std::string waited = std::to_string(std::chrono::duration_cast<std::chrono::milliseconds>(
+                                                  m_core.options.tcpTimeout)
+                                                  .count()) +
+                               " ms";
+    if (exchange->kind() == Exchange::Kind::Inbound) {
+        ++m_core.counters.streamFaults;
+        m_core.reject(exchange->peer(),
+                      base::phrase("stream closed: nothing complete came within {0}", waited));
+    } else if (exchange->kind() == Exchange::Kind::UserMessage && exchange->opened()) {
+        completeUserMessage(*exchange, /*ok=*/false,
+                            base::phrase("but the peer did not close the stream within {0}, so it "
+                                         "may not have read it",
+                                         waited));
+    } else {
+        failOutbound(*exchange, exchange->describeConnectionError(
+                                    base::phrase("no answer within {0}", waited)));
+    }
+    close(id);
+}
+
+void ExchangeManager::failOutbound(Exchange& exchange, const base::LocalizedText& reason) {
+    switch (exchange.kind()) {
+        case Exchange::Kind::Inbound:
+        case Exchange::Kind::TcpPing:
+            // A ping that cannot connect is a quiet no.
+            return;
+        case Exchange::Kind::UserMessage:
+            return m_core.emitResult(
+                exchange.command(), false,
+                base::phrase("not delivered to {0}: {1}", exchange.node(), reason));
+        case Exchange::Kind::PushPull:
+            if (exchange.join() != 0) {
+                return m_listener.onJoinFailed(exchange.join(), reason);
+            }
+            return m_core.reject(exchange.peer(), reason);
+    }
+}
+
+void ExchangeManager::completeUserMessage(const Exchange& exchange, bool ok,
+                                          const base::Phrase& detail) {
+    m_core.emitResult(
+        exchange.command(), ok,
+        base::phrase("written to {0}, {1} bytes; {2}", exchange.node(), exchange.length(), detail));
+}
+
+void ExchangeManager::sendTable(io::ExchangeId id, bool join) {
+    auto state =
+        std::make_shared<const TableState>(join, m_core.table, m_core.delegate.localState(join));
+    m_core.counters.sizeLocal = state->size();
+    m_core.counters.streamBytesOut += state->size();
+    m_core.actions.emplace_back(io::SendOnStream{id, {}, std::move(state)});
+}
+
+void ExchangeManager::handlePayload(io::ExchangeId id, const io::PayloadRef& handlePayload) {
+    Exchange* exchange = find(id);
+    const auto* state = dynamic_cast<const TableState*>(handlePayload.get());
+    if (exchange == nullptr || state == nullptr) {
+        return;
+    }
+    m_core.counters.streamBytesIn += state->size();
+    if (!m_state.exchangesTables() || state->table.pools() != m_core.table.pools()) {
+        m_core.reject(exchange->peer(),
+                      base::phrase("stream closed: it carries a table, and we read bytes"));
+    } else if (exchange->kind() == Exchange::Kind::Inbound) {
+        sendTable(id, state->join);
+        mergeRequest(*exchange, *state, state->join, measure(*state));
+    } else if (exchange->kind() == Exchange::Kind::PushPull) {
+        mergeResponse(*exchange, *state, measure(*state));
+    }
+    // A join goes on to its next seed in the calls above; only this exchange ends here.
+    close(id);
+}
+
+template <typename State>
+void ExchangeManager::mergeRequest(Exchange& exchange, const State& remote, bool join,
+                                   const PushPullSize& size) {
+    m_core.counters.sizeRemote = size.wire;
+    if (const auto status = m_state.merge(remote, join, exchange.peer()); !status) {
+        return m_core.reject(exchange.peer(),
+                             base::phrase("push/pull refused: {0}", status.error().phrase()));
+    }
+    m_core.emit(
+        PushPullDone{exchange.peer(), /*initiated=*/false, join, size.nodes, size.userState});
+}
+
+template <typename State>
+void ExchangeManager::mergeResponse(Exchange& exchange, const State& remote,
+                                    const PushPullSize& size) {
+    const std::uint64_t join = exchange.join();
+    m_core.counters.sizeRemote = size.wire;
+    if (const auto status = m_state.merge(remote, join != 0, exchange.peer()); !status) {
+        return failOutbound(
+            exchange, base::phrase("push/pull with {0} refused: {1}", exchange.peer().toString(),
+                                   status.error().phrase()));
+    }
+    m_state.checkNameConflict(remote);
+    m_core.emit(
+        PushPullDone{exchange.peer(), /*initiated=*/true, join != 0, size.nodes, size.userState});
+    if (join != 0) {
+        m_listener.onJoinSucceeded(join, size.nodes);
+    }
+}
+
+}  // namespace swimscope::swim

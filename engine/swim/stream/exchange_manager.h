@@ -1,0 +1,85 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "engine/swim/node_core.h"
+#include "engine/swim/stream/exchange.h"
+#include "engine/swim/stream/state_exchange.h"
+
+namespace swimscope::swim {
+
+/// Who hears what became of streams that a part of the node asked for.
+class ExchangeListener {
+public:
+    virtual void onPingAcked(std::uint32_t seqNo) = 0;
+    virtual void onJoinSucceeded(std::uint64_t join, std::size_t nodes) = 0;
+    virtual void onJoinFailed(std::uint64_t join, base::LocalizedText reason) = 0;
+
+protected:
+    ~ExchangeListener() = default;
+};
+
+/// The streams of a node, in both directions, each one question and its answer (protocol.md 2.4),
+/// with limits on how many strangers may keep open.
+class ExchangeManager {
+public:
+    ExchangeManager(NodeCore& core, StateExchange& state, ExchangeListener& listener)
+        : m_core(core), m_state(state), m_listener(listener) {}
+
+    /// `join` numbers the join this belongs to; 0 is the schedule.
+    io::ExchangeId pushPull(const base::Endpoint& to, std::uint64_t join, std::string_view node);
+    io::ExchangeId ping(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node,
+                        base::Bytes request, base::Duration timeout);
+    void sendMessage(const base::Endpoint& to, const std::string& node, CommandId command,
+                     base::BytesView bytes);
+
+    void handleAccepted(io::ExchangeId id, const base::Endpoint& from);
+    void handleOpened(io::ExchangeId id);
+    void handleData(io::ExchangeId id, base::BytesView bytes);
+    void handlePayload(io::ExchangeId id, const io::PayloadRef& handlePayload);
+    void handleEnded(io::ExchangeId id);
+    void handleFailed(io::ExchangeId id, const io::NetworkError& error);
+    void handleTimeout(io::ExchangeId id);
+    /// Forgets the exchange and closes its stream, if it is still open.
+    void close(io::ExchangeId id);
+    bool isOpen(io::ExchangeId id) const { return m_exchanges.contains(id); }
+
+private:
+    io::ExchangeId nextId() { return {m_lastId += 2}; }
+    Exchange* find(io::ExchangeId id);
+    void open(Exchange exchange, base::Duration timeout);
+    void send(io::ExchangeId id, base::Bytes bytes);
+    void write(const Exchange& exchange, base::BytesView message);
+    void writeState(const Exchange& exchange, bool join);
+    void sendTable(io::ExchangeId id, bool join);
+    void remove(io::ExchangeId id);
+
+    void handleProgress(Exchange& exchange, wire::StreamDecoder::Progress progress);
+    /// Counts an inbound stream once it is seen to be a push/pull; false when it is one too many.
+    bool admitPushPull(Exchange& exchange);
+    void handleRequest(Exchange& exchange);
+    void handleResponse(Exchange& exchange);
+    /// A push/pull that somebody began, and one of ours; `State` is what StateExchange merges.
+    template <typename State>
+    void mergeRequest(Exchange& exchange, const State& remote, bool join, const PushPullSize& size);
+    template <typename State>
+    void mergeResponse(Exchange& exchange, const State& remote, const PushPullSize& size);
+    void handleDecodeFailure(Exchange& exchange);
+    /// The end of a dialled exchange that brought no answer.
+    void failOutbound(Exchange& exchange, const base::LocalizedText& reason);
+    void completeUserMessage(const Exchange& exchange, bool ok, const base::Phrase& detail);
+
+    NodeCore& m_core;
+    StateExchange& m_state;
+    ExchangeListener& m_listener;
+    std::map<io::ExchangeId, Exchange> m_exchanges;
+    std::uint64_t m_lastId = static_cast<std::uint64_t>(-1);
+    std::size_t m_inbound = 0;
+    std::size_t m_inboundBytes = 0;
+    std::size_t m_servedPushPulls = 0;
+};
+
+}  // namespace swimscope::swim

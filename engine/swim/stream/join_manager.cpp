@@ -1,0 +1,71 @@
+#include "engine/swim/stream/join_manager.h"
+
+#include <utility>
+
+namespace swimscope::swim {
+
+void JoinManager::start(CommandId id, Join command) {
+    if (m_core.hasLeft) {
+        return m_core.emitResult(
+            id, false,
+            base::phrase("we have left; a node that left joins again only by a new start"));
+    }
+    const std::uint64_t join = ++m_lastJoinId;
+    JoinPlan plan(std::move(command.seeds), m_core.options.bindPort, m_core.options.advertise,
+                  m_core.options.requireNodeNames);
+    m_active.emplace(join, ActiveJoin{id, std::move(plan), m_core.now});
+    advance(join);
+}
+
+void JoinManager::handleResolved(io::ResolveId id, std::span<const base::Endpoint> addresses,
+                                 const base::LocalizedText& reason) {
+    const auto found = m_lookups.find(id.value);
+    if (found == m_lookups.end()) {
+        return;
+    }
+    const std::uint64_t join = found->second;
+    m_lookups.erase(found);
+    if (const auto joining = m_active.find(join); joining != m_active.end()) {
+        joining->second.plan.resolved(addresses, reason);
+        advance(join);
+    }
+}
+
+void JoinManager::handleSuccess(std::uint64_t join, std::size_t nodes) {
+    if (const auto found = m_active.find(join); found != m_active.end()) {
+        found->second.plan.dialSucceeded(nodes);
+        advance(join);
+    }
+}
+
+void JoinManager::handleFailure(std::uint64_t join, base::LocalizedText reason) {
+    if (const auto found = m_active.find(join); found != m_active.end()) {
+        found->second.plan.dialFailed(std::move(reason));
+        advance(join);
+    }
+}
+
+void JoinManager::advance(std::uint64_t join) {
+    const auto found = m_active.find(join);
+    if (found == m_active.end()) {
+        return;
+    }
+    const JoinPlan::Step step = found->second.plan.next();
+    if (const auto* dial = std::get_if<JoinPlan::Dial>(&step)) {
+        m_exchanges.pushPull(dial->to, join, dial->node);
+        return;
+    }
+    if (const auto* lookup = std::get_if<JoinPlan::Lookup>(&step)) {
+        const std::uint64_t lookupId = ++m_lastLookup;
+        m_lookups.emplace(lookupId, join);
+        m_core.actions.emplace_back(
+            io::Resolve{io::ResolveId{lookupId}, lookup->host, lookup->port});
+        return;
+    }
+    const ActiveJoin finished = std::move(found->second);
+    m_active.erase(found);
+    m_core.emitResult(finished.command, finished.plan.ok(), finished.plan.summary(),
+                      m_core.now - finished.startedAt);
+}
+
+}  // namespace swimscope::swim

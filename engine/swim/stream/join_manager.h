@@ -1,0 +1,44 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <span>
+
+#include "engine/swim/node_core.h"
+#include "engine/swim/stream/exchange_manager.h"
+#include "engine/swim/stream/join_plan.h"
+
+namespace swimscope::swim {
+
+/// Joins under way: each asks its seeds in turn, looking up their names as it comes to them.
+class JoinManager {
+public:
+    JoinManager(NodeCore& core, ExchangeManager& exchanges)
+        : m_core(core), m_exchanges(exchanges) {}
+
+    void start(CommandId id, Join command);
+    void handleResolved(io::ResolveId id, std::span<const base::Endpoint> addresses,
+                        const base::LocalizedText& reason);
+    /// A seed has given its table, of so many nodes.
+    void handleSuccess(std::uint64_t join, std::size_t nodes);
+    void handleFailure(std::uint64_t join, base::LocalizedText reason);
+
+private:
+    struct ActiveJoin {
+        CommandId command = 0;
+        JoinPlan plan;
+        base::Instant startedAt{};
+    };
+
+    void advance(std::uint64_t join);
+
+    NodeCore& m_core;
+    ExchangeManager& m_exchanges;
+    std::map<std::uint64_t, ActiveJoin> m_active;
+    /// Which join asked for a name.
+    std::map<std::uint64_t, std::uint64_t> m_lookups;
+    std::uint64_t m_lastJoinId = 0;
+    std::uint64_t m_lastLookup = 0;
+};
+
+}  // namespace swimscope::swim

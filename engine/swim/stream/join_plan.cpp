@@ -1,0 +1,130 @@
+#include "engine/swim/stream/join_plan.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/swim/limits.h"
+
+namespace swimscope::swim {
+
+JoinPlan::JoinPlan(std::vector<std::string> seeds, std::uint16_t defaultPort, base::Endpoint self,
+                   bool requireNames)
+    : m_seeds(std::move(seeds)),
+      m_defaultPort(defaultPort),
+      m_self(self),
+      m_requireNames(requireNames) {
+    if (m_seeds.size() > kMaxSeeds) {
+        m_failures.push_back({{},
+                              base::phrase("{0} further seeds: only {1} are tried at once",
+                                           m_seeds.size() - kMaxSeeds, kMaxSeeds)});
+        m_seeds.resize(kMaxSeeds);
+    }
+}
+
+JoinPlan::Step JoinPlan::next() {
+    for (;;) {
+        if (!m_targets.empty()) {
+            const base::Endpoint to = m_targets.front();
+            m_targets.pop_front();
+            return Dial{to, m_currentNode};
+        }
+        finishSeed();
+        if (m_nextSeed >= m_seeds.size()) {
+            return Finished{};
+        }
+        std::optional<Lookup> lookup;
+        startSeed(m_seeds[m_nextSeed++], lookup);
+        if (lookup) {
+            return *lookup;
+        }
+    }
+}
+
+void JoinPlan::startSeed(const std::string& text, std::optional<Lookup>& lookup) {
+    m_current = text;
+    m_currentAnswered = false;
+    m_currentError = {};
+    const auto seed = base::parseSeed(text, m_defaultPort);
+    m_currentNode = seed ? seed->name : std::string();
+    if (!seed) {
+        m_currentError = seed.error();
+    } else if (m_requireNames && seed->name.empty()) {
+        m_currentError = base::phrase("names are required, so write it as NAME/HOST:PORT");
+    } else if (seed->ip) {
+        addTarget(base::Endpoint{*seed->ip, seed->port});
+    } else {
+        lookup = Lookup{seed->host, seed->port};
+    }
+}
+
+void JoinPlan::addTarget(const base::Endpoint& to) {
+    if (to.isSameAddress(m_self)) {
+        m_currentError = base::phrase("it is our own address");
+    } else if (m_targets.size() < kMaxAddressesPerSeed) {
+        m_targets.push_back(to);
+    }
+}
+
+void JoinPlan::finishSeed() {
+    if (m_current.empty() && m_currentError.empty()) {
+        return;
+    }
+    if (m_currentAnswered) {
+        m_answered.push_back(m_current);
+    } else {
+        m_failures.push_back(
+            {m_current, m_currentError.empty() ? base::phrase("no address") : m_currentError});
+    }
+    m_current.clear();
+    m_currentError = {};
+}
+
+void JoinPlan::dialSucceeded(std::size_t nodes) {
+    m_currentAnswered = true;
+    ++m_succeeded;
+    m_nodes = std::max(m_nodes, nodes);
+}
+
+void JoinPlan::dialFailed(base::LocalizedText reason) {
+    m_currentError = std::move(reason);
+}
+
+void JoinPlan::resolved(std::span<const base::Endpoint> addresses,
+                        const base::LocalizedText& reason) {
+    if (addresses.empty()) {
+        m_currentError = reason.empty() ? base::phrase("the name has no address") : reason;
+        return;
+    }
+    for (const auto& address : addresses) {
+        addTarget(address);
+    }
+}
+
+base::Phrase JoinPlan::describeFailure(const Failure& failure) {
+    // Most reasons name the address that was dialled; saying it twice helps nobody.
+    const bool includesSeed =
+        failure.seed.empty() || failure.reason.text().find(failure.seed) != std::string::npos;
+    return includesSeed ? failure.reason.phrase()
+                        : base::phrase("{0}: {1}", failure.seed, failure.reason);
+}
+
+base::Phrase JoinPlan::summary() const {
+    base::Phrase failures;
+    for (const Failure& failure : m_failures) {
+        failures = failures.empty() ? describeFailure(failure)
+                                    : base::phrase("{0}; {1}", failures, describeFailure(failure));
+    }
+    if (!ok()) {
+        return m_failures.empty() ? base::phrase("no seed was given")
+                                  : base::phrase("no seed could be joined: {0}", failures);
+    }
+    std::string seedList;
+    for (const std::string& answered : m_answered) {
+        seedList += (seedList.empty() ? "" : ", ") + answered;
+    }
+    const base::Phrase joined = base::phrase("joined through {0} ({1} known there)", seedList,
+                                             base::counted(m_nodes, "{0} node", "{0} nodes"));
+    return failures.empty() ? joined : base::phrase("{0}; failed: {1}", joined, failures);
+}
+
+}  // namespace swimscope::swim

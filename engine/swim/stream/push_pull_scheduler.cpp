@@ -1,0 +1,56 @@
+#include "engine/swim/stream/push_pull_scheduler.h"
+
+#include <algorithm>
+
+#include "engine/swim/reply_address.h"
+
+namespace swimscope::swim {
+
+void PushPullScheduler::start() {
+    const base::Duration interval = m_core.options.pushPullInterval;
+    if (interval > base::Duration{}) {
+        m_core.timers.set({TimerKind::PushPullStagger, 0}, m_core.now + m_core.stagger(interval));
+    }
+}
+
+void PushPullScheduler::scheduleNext() {
+    m_core.timers.set(
+        {TimerKind::PushPull, 0},
+        m_core.now + pushPullScale(m_core.options.pushPullInterval, m_core.table.size()));
+}
+
+void PushPullScheduler::runPeriodic() {
+    scheduleNext();
+    if (m_last && m_exchanges.isOpen(*m_last)) {
+        return;
+    }
+    for (const Slot row : choosePeers(1)) {
+        m_last = exchangeWith(row);
+    }
+}
+
+void PushPullScheduler::syncNow(std::size_t count, std::span<const base::Endpoint> preferred) {
+    for (const base::Endpoint& to : preferred.first(std::min(count, preferred.size()))) {
+        m_exchanges.pushPull(to, /*join=*/0, {});
+    }
+    if (!preferred.empty()) {
+        return;
+    }
+    for (const Slot row : choosePeers(count)) {
+        exchangeWith(row);
+    }
+}
+
+std::vector<Slot> PushPullScheduler::choosePeers(std::size_t count) {
+    return m_core.table.choose(count, m_core.random, [this](Slot row) {
+        return m_core.table.state(row) == State::Alive && row != m_core.self &&
+               isSendable(sendAddress(m_core.table.identity(row)));
+    });
+}
+
+io::ExchangeId PushPullScheduler::exchangeWith(Slot row) {
+    return m_exchanges.pushPull(sendAddress(m_core.table.identity(row)), /*join=*/0,
+                                m_core.table.name(row));
+}
+
+}  // namespace swimscope::swim

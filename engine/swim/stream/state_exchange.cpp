@@ -1,0 +1,171 @@
+#include "engine/swim/stream/state_exchange.h"
+
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "engine/swim/membership/version_check.h"
+#include "engine/wire/message_codec.h"
+
+namespace swimscope::swim {
+
+namespace {
+
+/// Of so many rows it is fetched from memory side by side where their names stand.
+constexpr std::size_t kPrefetchBatch = 16;
+
+/// As it is written.
+wire::PushNodeState toWireState(const MemberRef& member) {
+    const Identity& identity = *member.identity;
+    wire::PushNodeState row;
+    row.name = identity.name();
+    row.addr = identity.ipBytes();
+    row.port = identity.port();
+    row.meta = identity.meta();
+    row.incarnation = member.incarnation;
+    row.state = static_cast<std::int64_t>(member.state);
+    row.vsn = identity.versionBytes();
+    return row;
+}
+
+std::vector<wire::PushNodeState> toWireState(const MemberTable& table) {
+    std::vector<wire::PushNodeState> rows;
+    rows.reserve(table.size());
+    table.forEach([&](Slot slot) { rows.push_back(toWireState(table.view(slot))); });
+    return rows;
+}
+
+}  // namespace
+
+bool StateExchange::exchangesTables() const {
+    return m_core.table.pools()->exchangesTables && m_core.security.label.empty() &&
+           !m_core.security.encryptionEnabled();
+}
+
+const base::Bytes& StateExchange::encodeLocalState(bool join) const {
+    EncodedState& last = m_core.buffers.state;
+    base::Bytes userState = m_core.delegate.localState(join);
+    const bool compress = m_core.options.enableCompression;
+    if (last.change != m_core.table.lastChange() || last.join != join ||
+        last.compressed != compress || last.userState != userState) {
+        last.bytes = wire::encodePushPull(join, toWireState(m_core.table), userState);
+        if (compress) {
+            last.bytes = wire::compressStream(last.bytes);
+        }
+        last.userState = std::move(userState);
+        last.change = m_core.table.lastChange();
+        last.join = join;
+        last.compressed = compress;
+    }
+    return last.bytes;
+}
+
+base::Status StateExchange::merge(const wire::PushPull& remote, bool join,
+                                  const base::Endpoint& peer) {
+    auto status = checkVersions(remote.nodes.samples(), m_core.table);
+    if (status && join && m_core.delegate.checksMerge()) {
+        status = checkMergeVeto(remote.nodes.all());
+    }
+    if (!status) {
+        return status;
+    }
+    m_updater.reserve(remote.nodes.size());
+    std::array<wire::PushNodeState, kPrefetchBatch> rows;
+    for (std::size_t first = 0; first < remote.nodes.size(); first += rows.size()) {
+        const std::size_t count = std::min(rows.size(), remote.nodes.size() - first);
+        for (std::size_t i = 0; i < count; ++i) {
+            rows[i] = remote.nodes[first + i];
+            m_core.table.pools()->identities.prefetchHash(IdentityPool::hashName(rows[i].name));
+        }
+        for (std::size_t i = 0; i < count; ++i) {
+            mergeRow(rows[i], peer);
+        }
+    }
+    if (!remote.userState.empty()) {
+        m_core.delegate.mergeRemoteState(remote.userState, join);
+    }
+    return {};
+}
+
+base::Status StateExchange::merge(const TableState& remote, bool join, const base::Endpoint& peer) {
+    auto status = checkVersions(remote.table, m_core.table);
+    if (status && join && m_core.delegate.checksMerge()) {
+        status = checkMergeVeto(toWireState(remote.table));
+    }
+    if (!status) {
+        return status;
+    }
+    m_core.table.forEachDifference(
+        remote.table, [&](Slot slot) { mergeRow(toWireState(remote.table.view(slot)), peer); });
+    if (!remote.userState.empty()) {
+        m_core.delegate.mergeRemoteState(remote.userState, join);
+    }
+    return {};
+}
+
+base::Status StateExchange::checkMergeVeto(std::span<const wire::PushNodeState> rows) const {
+    std::vector<PeerInfo> peers;
+    peers.reserve(rows.size());
+    for (const auto& row : rows) {
+        const base::Endpoint address{
+            base::IpAddress::fromBytes(row.addr).value_or(base::IpAddress{}),
+            m_core.effectivePort(row.port)};
+        const bool known = row.state >= 0 && row.state <= static_cast<int>(State::Left);
+        peers.push_back({Identity::create({row.name, address, row.meta, parseVersions(row.vsn)}),
+                         row.incarnation, known ? static_cast<State>(row.state) : State::Dead});
+    }
+    if (auto reason = m_core.delegate.vetoMerge(peers)) {
+        return base::Error{base::verbatim(*reason)};
+    }
+    return {};
+}
+
+void StateExchange::mergeRow(const wire::PushNodeState& row, const base::Endpoint& peer) {
+    switch (row.state) {
+        case static_cast<int>(wire::NodeState::Alive): {
+            const auto ip = base::IpAddress::fromBytes(row.addr);
+            if (!ip) {
+                return m_core.reject(peer, base::phrase("'{0}' has an address of {1} bytes",
+                                                        row.name, row.addr.size()));
+            }
+            return m_updater.handleAlive(
+                AliveUpdate{row.incarnation, row.name, *ip, m_core.effectivePort(row.port),
+                            row.meta, row.vsn},
+                peer);
+        }
+        case static_cast<int>(wire::NodeState::Left):
+            return m_updater.handleDead(row.incarnation, row.name, row.name);
+        case static_cast<int>(wire::NodeState::Suspect):
+        case static_cast<int>(wire::NodeState::Dead):
+            // A death is never believed at second hand: it starts a suspicion of our own.
+            return m_updater.handleSuspect(row.incarnation, row.name, m_core.options.name);
+        default:
+            return;
+    }
+}
+
+void StateExchange::checkNameConflict(const wire::PushPull& remote) {
+    for (std::size_t i = 0; i < remote.nodes.size(); ++i) {
+        const wire::PushNodeState row = remote.nodes[i];
+        if (!m_core.isSelf(row.name)) {
+            continue;
+        }
+        // A name that has left is free at once (protocol.md 4.4).
+        if (row.state == static_cast<int>(wire::NodeState::Left)) {
+            return m_updater.setNameHolder(m_core.options.advertise);
+        }
+        const auto ip = base::IpAddress::fromBytes(row.addr);
+        return m_updater.setNameHolder(
+            {ip.value_or(base::IpAddress{}), m_core.effectivePort(row.port)});
+    }
+}
+
+void StateExchange::checkNameConflict(const TableState& remote) {
+    if (const Slot row = remote.table.find(m_core.options.name); row != MemberTable::kNone) {
+        m_updater.setNameHolder(remote.table.identity(row).address());
+    }
+}
+
+}  // namespace swimscope::swim

@@ -1,1 +1,0 @@
-swimscope_add_layer(watch LINKS swimscope_wire swimscope_machine)

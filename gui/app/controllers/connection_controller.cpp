@@ -1,0 +1,264 @@
+#include "gui/app/controllers/connection_controller.h"
+
+#include <QDateTime>
+#include <QWidget>
+#include <utility>
+
+#include "gui/app/controllers/confirmations.h"
+#include "gui/bridge/session_bridge.h"
+#include "gui/bridge/settings_mapping.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/models/connection/key_store.h"
+#include "gui/pages/connect/connection_dialog.h"
+
+namespace swimscope::gui {
+
+ConnectionController::ConnectionController(SessionBridge& bridge, ProfileStore& store,
+                                           KeyStore& keyStore, QWidget& window)
+    : QObject(&window),
+      m_bridge(bridge),
+      m_store(store),
+      m_keyStore(keyStore),
+      m_window(window),
+      m_recents(store),
+      m_cluster(makeDefaultProfile()) {
+    connect(&keyStore, &KeyStore::fetched, this, &ConnectionController::onKeysFetched);
+    connect(&m_sessionDoctor, &ConnectionDoctor::finished, this,
+            [this](const diagnosis::EndpointDiagnoses& findings) {
+                Q_EMIT diagnosingChanged(false);
+                const diagnosis::EndpointDiagnosis& worst = diagnosis::worstDiagnosis(findings);
+                if (m_bridge.isRunning() && !worst.healthy()) {
+                    m_bridge.status().setFailure(worst);
+                } else if (m_bridge.isRunning()) {
+                    m_bridge.status().clearFailures();
+                }
+            });
+}
+
+QString ConnectionController::clusterName() const {
+    return profileDisplayName(m_cluster);
+}
+
+QString ConnectionController::start(const ClusterProfile& cluster) {
+    m_pendingProfileId.clear();
+    m_sessionDoctor.cancel();
+    Q_EMIT diagnosingChanged(false);
+    // The start is announced before it returns, so the name of the cluster has to be there.
+    const ClusterProfile before = std::exchange(m_cluster, cluster);
+    m_cluster.settings.stateFile = cluster.id.isEmpty() ? QString() : m_store.stateFile(cluster.id);
+    m_cluster.settings.pendingLeaveDir =
+        m_persistent ? ProfileStore::pendingLeaveDirectory() : QString();
+    m_measurementConfirmed = false;
+    QString error = m_bridge.start(m_cluster.settings);
+    if (!error.isEmpty()) {
+        if (m_bridge.isRunning()) {
+            m_cluster = before;
+        }
+        return error;
+    }
+    m_requestedMode = cluster.settings.mode;
+    if (cluster.settings.demoNodes == 0 && !cluster.settings.seeds.isEmpty()) {
+        m_recents.add(cluster.id, cluster.settings, QDateTime::currentMSecsSinceEpoch());
+        // Known at the next start however this one ends.
+        if (m_persistent) {
+            m_recents.save();
+        }
+    }
+    Q_EMIT started();
+    return {};
+}
+
+void ConnectionController::startSaved(const QString& id, const QVector<QByteArray>& keys) {
+    const ClusterProfile* found = m_store.find(id);
+    if (!found) {
+        return;
+    }
+    ClusterProfile cluster = *found;
+    // Neither a click nor a command line announces anything by itself.
+    if (cluster.settings.mode == AccessMode::Join &&
+        !confirmJoin(ConfirmationContext(cluster), &m_window)) {
+        return;
+    }
+    if (!keys.isEmpty()) {
+        cluster.settings.keys = keys;
+        return startOrOpenDialog(cluster);
+    }
+    m_pendingProfileId = id;
+    m_keyStore.fetch(id);
+}
+
+void ConnectionController::onKeysFetched(const QString& id, const QVector<QByteArray>& keys) {
+    const ClusterProfile* found = m_store.find(id);
+    if (m_pendingProfileId != id || !found) {
+        return;
+    }
+    m_pendingProfileId.clear();
+    ClusterProfile cluster = *found;
+    cluster.settings.keys = keys;
+    startOrOpenDialog(cluster);
+}
+
+void ConnectionController::startOrOpenDialog(const ClusterProfile& cluster) {
+    const QString error = cluster.settings.isMissingKeys()
+                              ? tr("The key of this connection is missing")
+                              : start(cluster);
+    if (!error.isEmpty()) {
+        openDialog(cluster, error);
+    }
+}
+
+void ConnectionController::startRecent(const RecentCluster& recent) {
+    if (!recent.profile.isEmpty()) {
+        return startSaved(recent.profile);
+    }
+    ClusterProfile cluster;
+    cluster.settings = recent.settings;
+    if (recent.settings.mode == AccessMode::Join &&
+        !confirmJoin(ConfirmationContext(cluster), &m_window)) {
+        return;
+    }
+    startOrOpenDialog(cluster);
+}
+
+void ConnectionController::openDialog() {
+    openDialog(makeDefaultProfile());
+}
+
+void ConnectionController::editCurrentConnection() {
+    ClusterProfile cluster = m_cluster.settings.demoNodes > 0 ? makeDefaultProfile() : m_cluster;
+    // What was saved since the session began is the newer word.
+    if (const ClusterProfile* saved = m_store.find(cluster.id)) {
+        const auto keys = cluster.settings.keys;
+        cluster = *saved;
+        cluster.settings.keys = keys;
+    } else {
+        cluster.id.clear();
+    }
+    openDialog(cluster);
+}
+
+void ConnectionController::manageProfiles() {
+    const ClusterProfile* profile = m_store.find(m_cluster.id);
+    openDialog(profile                      ? *profile
+               : m_store.profiles().empty() ? makeDefaultProfile()
+                                            : m_store.profiles().first());
+}
+
+void ConnectionController::openDialog(ClusterProfile cluster, const QString& failure) {
+    QString problem = failure;
+    for (bool started = false; !started;) {
+        ConnectionDialog dialog(m_store, m_keyStore, &m_window);
+        connectDialog(dialog);
+        dialog.editProfile(cluster);
+        dialog.setFailure(problem);
+        if (dialog.exec() != QDialog::Accepted) {
+            return;
+        }
+        cluster = dialog.profile();
+        // Accepting the dialog confirms a join, except for production or risky tags.
+        const ConfirmationContext target(cluster);
+        bool confirmed = cluster.settings.mode != AccessMode::Join ||
+                         (!target.production && target.warning.isEmpty()) ||
+                         confirmJoin(target, &m_window);
+        if (confirmed && cluster.settings.isMissingKeys()) {
+            confirmed = confirmConnectWithoutKey(ConfirmationContext(cluster), &m_window);
+            cluster.settings.encrypted = !confirmed;
+        }
+        if (confirmed && actsAsServer(cluster.settings)) {
+            confirmed =
+                confirmServerRole(cluster.settings.tags.value(QStringLiteral("role")), &m_window);
+            cluster.settings.allowServerTags = confirmed;
+        }
+        problem = confirmed ? start(cluster) : QString();
+        started = confirmed && problem.isEmpty();
+    }
+}
+
+void ConnectionController::connectDialog(ConnectionDialog& dialog) {
+    m_dialog = &dialog;
+    connect(&dialog, &ConnectionDialog::testRequested, &dialog, [this, &dialog] {
+        const QString error = m_testDoctor.check(dialog.settings());
+        if (!error.isEmpty()) {
+            dialog.showTestError(error);
+        }
+    });
+    connect(&dialog, &ConnectionDialog::testCancelled, &m_testDoctor, &ConnectionDoctor::cancel);
+    connect(&m_testDoctor, &ConnectionDoctor::progress, &dialog, &ConnectionDialog::showProgress);
+    connect(&m_testDoctor, &ConnectionDoctor::finished, &dialog, &ConnectionDialog::showFindings);
+}
+
+void ConnectionController::retry() {
+    if (!m_bridge.isRunning()) {
+        startOrOpenDialog(ClusterProfile(m_cluster));
+    } else if (m_bridge.status().isObserving()) {
+        m_bridge.pollNow();
+    } else if (const ConfirmationContext cluster = confirmationContext();
+               cluster.refusal.isEmpty() || confirmJoin(cluster, &m_window)) {
+        // Joining again overrides a refusal, so the user must have seen the reason.
+        m_bridge.setAccessMode(AccessMode::Join);
+    }
+}
+
+ConfirmationContext ConnectionController::confirmationContext() const {
+    const NodeTableModel& nodes = m_bridge.nodes();
+    const auto isLive = [](const NodeRecord* node) {
+        return node != nullptr &&
+               (node->state() == MemberState::Alive || node->state() == MemberState::Suspect);
+    };
+    const int liveCount =
+        nodes.countByState(MemberState::Alive) + nodes.countByState(MemberState::Suspect);
+    const bool localNodeIsLive = isLive(nodes.record(m_bridge.status().nodeName()));
+    ConfirmationContext context(m_cluster, liveCount - (localNodeIsLive ? 1 : 0));
+    const events::ConnectionState& state = m_bridge.status().connectionState();
+    if (state.kind == events::ConnectionState::Kind::Refused) {
+        context.refusal = engineText(state.text);
+    }
+    return context;
+}
+
+/// The session tells its level a moment after it was chosen, so what it told last is no reason to
+/// ignore a choice.
+void ConnectionController::setAccessMode(AccessMode mode) {
+    const events::ConnectionState& state = m_bridge.status().connectionState();
+    const bool joined = m_requestedMode == AccessMode::Join && state.mode == AccessMode::Join &&
+                        state.kind != events::ConnectionState::Kind::Refused;
+    if (mode == AccessMode::Join && (joined || !confirmJoin(confirmationContext(), &m_window))) {
+        return;
+    }
+    m_requestedMode = mode;
+    m_bridge.setAccessMode(mode);
+}
+
+bool ConnectionController::confirmMeasurement() {
+    const bool tcpOnlyMode =
+        m_bridge.isRunning() && m_bridge.status().connectionState().mode == AccessMode::ObserveTcp;
+    const ConfirmationContext cluster = confirmationContext();
+    // Where nothing will be sent there is nothing to agree to.
+    if (!tcpOnlyMode || m_measurementConfirmed || cluster.livePeers < 2 ||
+        m_bridge.status().tcpOnly()) {
+        return true;
+    }
+    m_measurementConfirmed = gui::confirmMeasureConnectivity(cluster, &m_window);
+    return m_measurementConfirmed;
+}
+
+void ConnectionController::diagnose() {
+    const QString error = m_sessionDoctor.check(m_cluster.settings);
+    if (error.isEmpty()) {
+        Q_EMIT diagnosingChanged(true);
+    }
+}
+
+void ConnectionController::restore() {
+    migrateLastConnection(m_store);
+    m_recents.restore();
+    m_persistent = true;
+}
+
+void ConnectionController::save() const {
+    m_recents.save();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_connection_controller.cpp"

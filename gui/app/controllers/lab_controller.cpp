@@ -1,0 +1,241 @@
+#include "gui/app/controllers/lab_controller.h"
+
+#include <QDesktopServices>
+#include <QFile>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QMessageBox>
+#include <QSaveFile>
+#include <QUrl>
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/text_file.h"
+#include "engine/session/limits.h"
+#include "engine/session/live/address_choice.h"
+#include "gui/bridge/lesson_library.h"
+#include "gui/bridge/session_bridge.h"
+#include "gui/lab/lessons/lesson_text.h"
+#include "gui/lab/runs/new_lab_dialog.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/widgets/file_dialogs.h"
+#include "gui/widgets/image_export.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+/// Saved runs begin so; no script does.
+constexpr QByteArrayView kSavedRunPrefix = "swimscope run ";
+
+/// Of IPv4 alone: an address is read aloud and typed.
+QList<LabNetwork> listLocalNetworks() {
+    QList<LabNetwork> networks;
+    for (const session::InterfaceAddress& address : session::listInterfaceAddresses()) {
+        if (address.ip.isV4() && !address.ip.isLoopback() && !address.ip.isLinkLocal()) {
+            networks << LabNetwork{QString::fromStdString(address.ip.toString()),
+                                   QString::fromStdString(address.interface)};
+        }
+    }
+    return networks;
+}
+
+}  // namespace
+
+LabController::LabController(SessionBridge& bridge, LessonLibrary& lessons, QWidget& window)
+    : QObject(&window),
+      m_bridge(bridge),
+      m_lessons(lessons),
+      m_window(window),
+      m_history(bridge.lab()) {
+    connect(&bridge.labBridge(), &LabBridge::saved, this, &LabController::writeSavedRun);
+}
+
+QString LabController::start(const LabRequest& request) {
+    ConnectionSettings settings;
+    settings.lab = request;
+    QString error = m_bridge.start(settings);
+    if (error.isEmpty()) {
+        m_request = request;
+        Q_EMIT started();
+    }
+    return error;
+}
+
+void LabController::startOrShowError(const LabRequest& request) {
+    const QString error = start(request);
+    if (!error.isEmpty()) {
+        QMessageBox::warning(
+            &m_window, tr("Not opened"),
+            request.title.isEmpty() ? error : tr("%1: %2").arg(request.title, error));
+    }
+}
+
+void LabController::startWithNodes(int nodes) {
+    LabRequest request;
+    request.nodes = nodes;
+    startOrShowError(request);
+}
+
+void LabController::startLesson(int currentLessonIndex) {
+    const auto& lessons = m_lessons.lessons();
+    if (currentLessonIndex < 0 || static_cast<std::size_t>(currentLessonIndex) >= lessons.size()) {
+        return;
+    }
+    LabRequest request;
+    request.title =
+        LessonText::localize(lessons[static_cast<std::size_t>(currentLessonIndex)].title);
+    request.script = lessons[static_cast<std::size_t>(currentLessonIndex)].script;
+    startOrShowError(request);
+}
+
+std::optional<std::size_t> LabController::currentLessonIndex() const {
+    const auto& lessons = m_lessons.lessons();
+    const auto current =
+        std::find_if(lessons.begin(), lessons.end(), [this](const Lesson& currentLessonIndex) {
+            return !m_request.script.isEmpty() && currentLessonIndex.script == m_request.script;
+        });
+    return current == lessons.end()
+               ? std::nullopt
+               : std::optional(static_cast<std::size_t>(current - lessons.begin()));
+}
+
+std::optional<int> LabController::nextLesson() const {
+    const auto& lessons = m_lessons.lessons();
+    const auto current = currentLessonIndex();
+    const bool last = !current || *current + 1 == lessons.size() ||
+                      lessons[*current + 1].isUserLesson != lessons[*current].isUserLesson;
+    return last ? std::nullopt : std::optional(static_cast<int>(*current) + 1);
+}
+
+QString LabController::title() const {
+    const auto current = currentLessonIndex();
+    return current ? LessonText::localize(m_lessons.lessons()[*current].title) : m_request.title;
+}
+
+void LabController::openNewLabDialog() {
+    runNewLabDialog(m_request);
+}
+
+void LabController::openNetworkLabDialog() {
+    LabRequest request = m_request;
+    request.live = true;
+    const QList<LabNetwork> networks = listLocalNetworks();
+    request.bind = networks.isEmpty() ? request.bind : networks.first().address;
+    runNewLabDialog(request);
+}
+
+void LabController::runNewLabDialog(const LabRequest& initial) {
+    NewLabDialog dialog(listLocalNetworks(), &m_window);
+    dialog.setRequest(initial);
+    if (dialog.exec() == QDialog::Accepted) {
+        startOrShowError(dialog.request());
+    }
+}
+
+QString LabController::loadFile(const QString& path, LabRequest& request) {
+    const auto contents =
+        base::readTextFile(QFile::encodeName(path).toStdString(), session::kMaxScriptFile);
+    if (!contents) {
+        return engineText(contents.error().phrase());
+    }
+    QByteArray text = QByteArray::fromStdString(*contents);
+    request.title = QFileInfo(path).completeBaseName();
+    (text.startsWith(kSavedRunPrefix) ? request.savedRun : request.script) = std::move(text);
+    return {};
+}
+
+void LabController::open(const QString& path) {
+    const QString chosen =
+        !path.isEmpty()
+            ? path
+            : chooseFileToOpen(m_window, tr("Open a lab run or script"),
+                               {tr("Lab runs and scripts (*.run *.demo)"), tr("All files (*)")});
+    if (chosen.isEmpty()) {
+        return;
+    }
+    LabRequest request;
+    const QString error = loadFile(chosen, request);
+    if (!error.isEmpty()) {
+        QMessageBox::warning(&m_window, tr("Not opened"), error);
+        return;
+    }
+    startOrShowError(request);
+}
+
+QString LabController::fileBaseName() const {
+    return title().isEmpty() ? tr("lab") : title();
+}
+
+bool LabController::writeFile(const QString& path, const QByteArray& bytes) {
+    QSaveFile file(path);
+    if (file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit()) {
+        return true;
+    }
+    QMessageBox::warning(&m_window, tr("Not saved"),
+                         tr("%1 cannot be written: %2").arg(path, file.errorString()));
+    return false;
+}
+
+void LabController::save() {
+    m_savePath = chooseFileToSave(m_window, tr("Save the run"),
+                                  datedFileName({fileBaseName()}) + QStringLiteral(".run"),
+                                  {tr("Lab runs (*.run)")});
+    if (!m_savePath.isEmpty()) {
+        m_bridge.labBridge().save();
+    }
+}
+
+void LabController::writeSavedRun(const QByteArray& text) {
+    const QString path = std::exchange(m_savePath, {});
+    if (!path.isEmpty() && writeFile(path, text)) {
+        Q_EMIT statusMessage(tr("The run is saved in %1").arg(path));
+    }
+}
+
+void LabController::copyScript() {
+    m_lessons.createUserFolder();
+    const QString name = title().isEmpty() ? tr("lesson") : title();
+    const QString path = QFileDialog::getSaveFileName(
+        &m_window, tr("Copy this lesson"),
+        QStringLiteral("%1/%2.demo").arg(m_lessons.userFolder(), name), tr("Lessons (*.demo)"));
+    if (!path.isEmpty() && writeFile(path, m_request.script)) {
+        Q_EMIT statusMessage(tr("The lesson is a text file in %1").arg(path));
+    }
+}
+
+void LabController::openUserLessonsFolder() {
+    const QString folder = m_lessons.userFolder();
+    if (!m_lessons.createUserFolder() || !QDesktopServices::openUrl(QUrl::fromLocalFile(folder))) {
+        Q_EMIT statusMessage(tr("Your own lessons are kept in %1").arg(folder));
+    }
+}
+
+void LabController::exportView(QWidget& view, const QStringList& nameParts) {
+    const QString path = chooseFileToSave(m_window, tr("Export this view"),
+                                          datedFileName(nameParts) + QStringLiteral(".png"),
+                                          {tr("Pictures (*.png *.svg)")});
+    if (path.isEmpty()) {
+        return;
+    }
+    const QString error = exportImage(view, path);
+    if (error.isEmpty()) {
+        Q_EMIT statusMessage(tr("The picture is saved in %1").arg(path));
+    } else {
+        QMessageBox::warning(&m_window, tr("Not saved"), error);
+    }
+}
+
+void LabController::exportCounters() {
+    const QString path =
+        chooseFileToSave(m_window, tr("Export the counters"),
+                         datedFileName({fileBaseName(), tr("counters")}) + QStringLiteral(".csv"),
+                         {tr("Tables (*.csv)")});
+    if (!path.isEmpty() && writeFile(path, m_history.toCsv())) {
+        Q_EMIT statusMessage(tr("The counters are saved in %1").arg(path));
+    }
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_lab_controller.cpp"

@@ -1,0 +1,48 @@
+#include "gui/app/controllers/row_export.h"
+
+#include <QCoreApplication>
+#include <QMessageBox>
+#include <memory>
+#include <utility>
+
+#include "gui/bridge/task_runner.h"
+#include "gui/widgets/file_dialogs.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+struct RowExport {
+    Q_DECLARE_TR_FUNCTIONS(RowExport)
+};
+
+}  // namespace
+
+void exportRows(ExportTable rows, const QString& cluster, QWidget& window,
+                std::function<void(const QString&)> done) {
+    const QString path =
+        chooseFileToSave(window, RowExport::tr("Export the rows"),
+                         datedFileName({cluster, rows.name}) + QStringLiteral(".csv"),
+                         {RowExport::tr("Tables (*.csv)"), RowExport::tr("JSON (*.json)"),
+                          RowExport::tr("All files (*)")});
+    if (path.isEmpty()) {
+        return;
+    }
+    done(RowExport::tr("Writing %1").arg(path));
+    const auto error = std::make_shared<QString>();
+    // Whoever closes the window waits for the file.
+    auto* writer = new TaskRunner(&window);
+    writer->run([rows = std::move(rows), path, error] { *error = saveTable(rows, path); },
+                [path, error, writer, &window, done = std::move(done)] {
+                    writer->deleteLater();
+                    if (error->isEmpty()) {
+                        return done(RowExport::tr("The rows are saved in %1").arg(path));
+                    }
+                    done({});
+                    QMessageBox::warning(
+                        &window, RowExport::tr("Not saved"),
+                        RowExport::tr("%1 cannot be written: %2").arg(path, *error));
+                });
+}
+
+}  // namespace swimscope::gui

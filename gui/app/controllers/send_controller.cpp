@@ -1,0 +1,226 @@
+#include "gui/app/controllers/send_controller.h"
+
+#include <optional>
+#include <utility>
+#include <variant>
+
+#include "engine/apps/delivery.h"
+#include "engine/session/console.h"
+#include "gui/app/controllers/confirmations.h"
+#include "gui/app/controllers/connection_controller.h"
+#include "gui/app/window/window_widgets.h"
+#include "gui/bridge/session_bridge.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
+#include "gui/pages/frame/connection_banner.h"
+#include "gui/pages/frame/console_view.h"
+#include "gui/pages/frame/session_pages.h"
+#include "gui/pages/messages/message_composer.h"
+#include "gui/pages/messages/messages_page.h"
+
+namespace swimscope::gui {
+namespace {
+
+enum class Recipients { None, One, All };
+
+/// Read as the session will read it, quotes and tabs included; what it refuses sends nothing.
+std::optional<session::SessionCommand> parseSessionCommand(const QString& line) {
+    auto parsed = session::parseConsoleLine(line.toStdString());
+    auto* command = parsed ? std::get_if<session::SessionCommand>(&*parsed) : nullptr;
+    return command == nullptr ? std::nullopt : std::optional(std::move(*command));
+}
+
+/// Whom a command would put bytes before.
+Recipients classifyRecipients(const std::optional<session::SessionCommand>& command) {
+    if (!command) {
+        return Recipients::None;
+    }
+    if (std::holds_alternative<session::BroadcastCommand>(*command) ||
+        std::holds_alternative<session::UserEventCommand>(*command)) {
+        return Recipients::All;
+    }
+    return std::holds_alternative<session::SendCommand>(*command) ? Recipients::One
+                                                                  : Recipients::None;
+}
+
+apps::Application detectNodeApplication(const NodeRecord& record, bool serf) {
+    apps::MemberRole role =
+        record.memberStatus ? *record.memberStatus->role() : apps::describeMember(record.meta);
+    if (record.demo || apps::isSwimscope(record.meta)) {
+        role.product = "Swimscope";
+    }
+    const bool inRing = record.memberStatus && !record.memberStatus->ring()->empty();
+    const char* stateName = serf ? "serf" : inRing ? "dskit" : "";
+    return apps::detectApplication(TextFormat::rawName(record.name), role, stateName);
+}
+
+}  // namespace
+
+SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts,
+                               ConnectionController& connections, QWidget& window)
+    : QObject(&window),
+      m_bridge(bridge),
+      m_parts(parts),
+      m_connections(connections),
+      m_window(window) {
+    const MessageComposer& composer = parts.pages->messages().composer();
+    connect(&composer, &MessageComposer::sendRequested, this, &SendController::send);
+    connect(&composer, &MessageComposer::unlockRequested, this, &SendController::unlock);
+    connect(parts.console, &ConsoleView::lineEntered, this, &SendController::submitLine);
+    parts.console->setCompleter([&bridge](const QString& line) { return bridge.complete(line); });
+    connect(parts.banner, &ConnectionBanner::sendingAllowedChanged, this,
+            &SendController::onSendingAllowedChanged);
+    connect(&bridge.nodes(), &NodeTableModel::countsChanged, this,
+            &SendController::updateRecipients);
+    // The application of the peers is detected after the node list has arrived.
+    connect(&bridge, &SessionBridge::updated, this, [this, last = std::pair(false, -1)]() mutable {
+        const SessionStatus& status = m_bridge.status();
+        const std::pair now(status.rawLimit().broadcastIsUserEvent,
+                            static_cast<int>(status.connectionState().kind));
+        if (std::exchange(last, now) != now) {
+            updateRecipients();
+        }
+    });
+    connect(&bridge, &SessionBridge::started, this, [this] {
+        // What is ours needs no care.
+        m_parts.banner->setSendingAllowed(m_bridge.status().demo() ||
+                                          m_bridge.status().lab() != LabKind::None);
+    });
+}
+
+void SendController::refresh() {
+    const SessionStatus& status = m_bridge.status();
+    const bool joined = status.phase() == SessionStatus::Phase::Joined;
+    const QString noRecipients = noRecipientsReason();
+    if (status.isObserving() && m_parts.banner->isSendingAllowed()) {
+        // Whoever joins again decides anew.
+        m_parts.banner->setSendingAllowed(false);
+    }
+    MessageComposer& composer = m_parts.pages->messages().composer();
+    composer.setPayloadLimits(status.rawLimit(), status.envelopeLimit());
+    composer.setAllowed(
+        joined && noRecipients.isEmpty() && m_parts.banner->isSendingAllowed(),
+        status.isObserving()
+            ? tr("This session only reads: it sends no message. Join the cluster to "
+                 "send.")
+        : !joined ? tr("There is no session to send with.")
+        : !noRecipients.isEmpty()
+            ? noRecipients
+            : tr("Sending is locked. Press Allow sending in the strip above."),
+        needsJoinToSend()        ? tr("Join…")
+        : !joined                ? tr("Connect…")
+        : noRecipients.isEmpty() ? tr("Allow sending…")
+                                 : QString());
+}
+
+/// Joining is what it takes to send: we only read, or were not let in.
+bool SendController::needsJoinToSend() const {
+    const SessionStatus& status = m_bridge.status();
+    return m_bridge.isRunning() &&
+           (status.isObserving() ||
+            status.connectionState().kind == events::ConnectionState::Kind::Refused);
+}
+
+/// Of a running member; empty when somebody would get what it sends.
+QString SendController::noRecipientsReason() const {
+    const SessionStatus& status = m_bridge.status();
+    if (status.phase() != SessionStatus::Phase::Joined || status.lab() != LabKind::None) {
+        return {};
+    }
+    const events::ConnectionState& state = status.connectionState();
+    const QString notJoinedReason =
+        state.kind == events::ConnectionState::Kind::Joined ? QString() : engineText(state.text);
+    return !notJoinedReason.isEmpty() || m_connections.confirmationContext().livePeers > 0
+               ? notJoinedReason
+               : tr("Nobody else is alive here who could get it.");
+}
+
+void SendController::updateRecipients() {
+    QStringList peers = m_bridge.nodes().nodeNames();
+    peers.removeAll(m_bridge.status().nodeName());
+    // Whoever has said goodbye can be shown, and not written to.
+    peers.removeIf([this](const QString& name) {
+        const NodeRecord* record = m_bridge.nodes().record(name);
+        return record == nullptr || record->state() == MemberState::Left || record->reapedAt;
+    });
+    const bool serf = m_bridge.status().rawLimit().broadcastIsUserEvent;
+    MessageComposer::Applications applications;
+    for (const QString& name : std::as_const(peers)) {
+        applications.insert(name, detectNodeApplication(*m_bridge.nodes().record(name), serf));
+    }
+    m_parts.pages->messages().composer().setNodes(peers, applications);
+    refresh();
+}
+
+void SendController::onSendingAllowedChanged(bool allowed) {
+    if (allowed && !m_bridge.status().demo() &&
+        !confirmAllowSending(m_connections.confirmationContext(), &m_window)) {
+        m_parts.banner->setSendingAllowed(false);
+    }
+    refresh();
+}
+
+void SendController::unlock() {
+    if (needsJoinToSend()) {
+        m_connections.setAccessMode(AccessMode::Join);
+    } else if (m_bridge.status().phase() == SessionStatus::Phase::Joined) {
+        m_parts.banner->setSendingAllowed(true);
+    } else {
+        m_connections.editCurrentConnection();
+    }
+}
+
+bool SendController::confirmBroadcastIfNeeded() {
+    const SessionStatus& status = m_bridge.status();
+    if (status.demo() || status.lab() != LabKind::None || !m_bridge.isRunning()) {
+        return true;
+    }
+    ConfirmationContext cluster = m_connections.confirmationContext();
+    cluster.serf = status.rawLimit().broadcastIsUserEvent;
+    return confirmBroadcast(cluster, &m_window);
+}
+
+void SendController::send(const OutgoingMessage& message) {
+    if (!message.node.isEmpty() || confirmBroadcastIfNeeded()) {
+        m_bridge.send(message);
+    }
+}
+
+void SendController::measureConnectivity(bool confirmed) {
+    if (!confirmed && !m_connections.confirmMeasurement()) {
+        return;
+    }
+    // What was agreed to here is said to the session as on a terminal.
+    m_bridge.submitLine(QStringLiteral("links --yes"));
+}
+
+void SendController::submitLine(const QString& line) {
+    const std::optional<session::SessionCommand> command = parseSessionCommand(line);
+    if (const auto* links =
+            command ? std::get_if<session::ConnectivityCommand>(&*command) : nullptr) {
+        return measureConnectivity(links->confirmed);
+    }
+    const auto* setMode = command ? std::get_if<session::SetModeCommand>(&*command) : nullptr;
+    if (setMode != nullptr && setMode->mode == AccessMode::Join && m_bridge.isRunning() &&
+        !confirmJoin(m_connections.confirmationContext(), &m_window)) {
+        return;
+    }
+    const Recipients recipients = classifyRecipients(command);
+    const QString blockedReason =
+        recipients == Recipients::None || !m_bridge.isRunning() ? QString()
+        : !m_parts.banner->isSendingAllowed()
+            ? tr("Sending is locked. Press Allow sending in the strip above.")
+            : noRecipientsReason();
+    if (!blockedReason.isEmpty()) {
+        m_bridge.console().add(ConsoleModel::Input, line);
+        m_bridge.console().add(ConsoleModel::Failure, blockedReason);
+        return;
+    }
+    if (recipients != Recipients::All || confirmBroadcastIfNeeded()) {
+        m_bridge.submitLine(line);
+    }
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_send_controller.cpp"

@@ -1,0 +1,331 @@
+#include "gui/app/platform/command_line.h"
+
+#include <QCommandLineParser>
+#include <QCoreApplication>
+#include <QFile>
+#include <utility>
+
+#include "engine/session/key_sources.h"
+#include "gui/app/controllers/lab_controller.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
+#include "gui/pages/connect/connection_fields.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kMaxDemoNodes = 200;
+constexpr int kMaxLabNodes = 10000;
+constexpr int kMaxScreenshotDelaySeconds = 600;
+
+struct CommandLine {
+    Q_DECLARE_TR_FUNCTIONS(CommandLine)
+};
+
+struct Options {
+    QCommandLineOption join{
+        "join", CommandLine::tr("Join the cluster of this member; may be repeated."), "address"};
+    QCommandLineOption merge{
+        "merge",
+        CommandLine::tr("Join also where these are of several clusters, and make one of them.")};
+    QCommandLineOption observeTcp{
+        "peek", CommandLine::tr("Read from this member without joining; may be repeated."),
+        "address"};
+    QCommandLineOption observe{
+        "tap", CommandLine::tr("As --peek, and ping the members gently; may be repeated."),
+        "address"};
+    QCommandLineOption demo{
+        "demo", CommandLine::tr("Open the demo with N nodes inside this process (5)."), "N"};
+    QCommandLineOption simulate{
+        "simulate",
+        CommandLine::tr("Open the lab: N simulated nodes, a script or a saved run (20)."),
+        "N|file"};
+    QCommandLineOption live{
+        "live", CommandLine::tr("The lab on real loopback sockets, which others can join.")};
+    QCommandLineOption profile{
+        "profile", CommandLine::tr("Connect with this saved profile; its keys are in the keyring."),
+        "name"};
+    QCommandLineOption name{
+        {"name", "node-name"}, CommandLine::tr("Our name in the cluster."), "name"};
+    QCommandLineOption bind{"bind", CommandLine::tr("Address to listen on (0.0.0.0:7946)."),
+                            "ip:port"};
+    QCommandLineOption advertise{"advertise", CommandLine::tr("Address others find us at."),
+                                 "ip:port"};
+    QCommandLineOption label{"label", CommandLine::tr("The cluster's label."), "label"};
+    QCommandLineOption key{
+        "key",
+        CommandLine::tr(
+            "Gossip key in base64 or hex, primary first; may be repeated. Others on this computer "
+            "see it in the list of processes: --key-file and SWIMSCOPE_KEYS are private."),
+        "key"};
+    QCommandLineOption keyFile{
+        "key-file",
+        CommandLine::tr("File with gossip keys, primary first: one a line, a keyring of Serf's or "
+                        "Consul's, or a configuration."),
+        "file"};
+    QCommandLineOption app{
+        "dialect",
+        CommandLine::tr("What the cluster speaks; alertmanager can only be read (auto)."),
+        "auto|plain|serf|alertmanager"};
+    QCommandLineOption timing{
+        "timing", CommandLine::tr("Intervals and timeouts, as the cluster has them (lan)."),
+        "lan|wan|local"};
+    QCommandLineOption tag{"tag", CommandLine::tr("A tag of ours; may be repeated."), "key=value"};
+    QCommandLineOption meta{"meta", CommandLine::tr("Our metadata as text."), "text"};
+    QCommandLineOption theme{"theme", CommandLine::tr("Colours of the window."),
+                             "light|dark|system"};
+    QCommandLineOption lang{"lang", CommandLine::tr("Language of the window."), "en|zh_CN|system"};
+    QCommandLineOption screenshot{
+        "shoot",
+        CommandLine::tr("Run, write screenshots and a summary into this directory, and leave."),
+        "directory"};
+    QCommandLineOption screenshotAfter{
+        "shoot-after", CommandLine::tr("Seconds to run before the screenshots (20)."), "seconds"};
+    QCommandLineOption help{{"h", "help"}, CommandLine::tr("Show this help.")};
+    QCommandLineOption version{{"v", "version"}, CommandLine::tr("Show the version.")};
+
+    QList<QCommandLineOption> all() const {
+        return {join, merge, observeTcp, observe, demo,       simulate,        profile, name,
+                bind, live,  advertise,  label,   key,        keyFile,         app,     timing,
+                tag,  meta,  theme,      lang,    screenshot, screenshotAfter, help,    version};
+    }
+};
+
+/// "--demo" may stand without its number; the parser knows no optional values.
+QStringList insertDefaultNodeCounts(const QStringList& arguments) {
+    QStringList result;
+    for (int i = 0; i < arguments.size(); ++i) {
+        result << arguments[i];
+        if (arguments[i] == QLatin1String("--simulate") &&
+            (i + 1 == arguments.size() || arguments[i + 1].startsWith(QLatin1String("--")))) {
+            result << QString::number(kDefaultLabNodes);
+        }
+        if (arguments[i] != QLatin1String("--demo")) {
+            continue;
+        }
+        bool isNumber = false;
+        if (i + 1 < arguments.size()) {
+            arguments[i + 1].toInt(&isNumber);
+        }
+        if (!isNumber) {
+            result << QString::number(kDefaultDemoNodes);
+        }
+    }
+    return result;
+}
+
+/// Reads a whole number in 1..most; on failure says which option was wrong.
+int readNumber(const QCommandLineParser& parser, const QCommandLineOption& option, int maximum,
+               QString& error) {
+    bool isNumber = false;
+    const int number = parser.value(option).toInt(&isNumber);
+    if (!isNumber || number < 1 || number > maximum) {
+        error = CommandLine::tr("--%1 takes a number from 1 to %2")
+                    .arg(option.names().constLast())
+                    .arg(maximum);
+    }
+    return number;
+}
+
+QVector<QByteArray> readKeys(const QCommandLineParser& parser, const Options& options,
+                             const std::optional<std::string>& environment, QString& error) {
+    session::KeySources sources;
+    for (const QString& key : parser.values(options.key)) {
+        sources.keys.push_back(key.toStdString());
+    }
+    if (parser.isSet(options.keyFile)) {
+        sources.file = QFile::encodeName(parser.value(options.keyFile)).toStdString();
+    }
+    const auto keys = session::readKeySources(sources, environment);
+    if (!keys) {
+        error = engineText(keys.error());
+        return {};
+    }
+    QVector<QByteArray> result;
+    for (const base::Bytes& key : *keys) {
+        result << toByteArray(key);
+    }
+    return result;
+}
+
+void requireOneOf(const QString& value, const QStringList& choices, const char* option,
+                  QString& error) {
+    if (error.isEmpty() && !value.isEmpty() && !choices.contains(value)) {
+        error = CommandLine::tr("--%1 is one of %2")
+                    .arg(QLatin1String(option), choices.join(QStringLiteral(", ")));
+    }
+}
+
+/// A profile has everything itself; only keys may come from elsewhere.
+void readProfile(const QCommandLineParser& parser, const Options& o,
+                 const std::optional<std::string>& environmentKeys, StartOptions& start) {
+    for (const QCommandLineOption& other :
+         {o.join, o.observeTcp, o.observe, o.demo, o.simulate, o.name, o.bind, o.advertise, o.label,
+          o.app, o.timing, o.tag, o.meta, o.merge}) {
+        if (parser.isSet(other)) {
+            start.error = CommandLine::tr("--profile and --%1 exclude each other")
+                              .arg(other.names().constFirst());
+            return;
+        }
+    }
+    start.profile = parser.value(o.profile).simplified();
+    if (start.profile.isEmpty()) {
+        start.error = CommandLine::tr("--profile is given without a name");
+        return;
+    }
+    start.profileKeys = readKeys(parser, o, environmentKeys, start.error);
+}
+
+/// The lab has its own everything.
+void readLab(const QCommandLineParser& parser, const Options& o, StartOptions& start) {
+    LabRequest lab;
+    lab.live = parser.isSet(o.live);
+    QList<QCommandLineOption> incompatible{o.join, o.observeTcp, o.observe, o.demo,
+                                           o.name, o.advertise,  o.tag,     o.meta,
+                                           o.key,  o.keyFile,    o.merge};
+    if (lab.live) {
+        lab.bind = parser.isSet(o.bind) ? parser.value(o.bind) : lab.bind;
+        lab.label = parser.value(o.label);
+        lab.app = parser.isSet(o.app) ? parser.value(o.app) : lab.app;
+        requireOneOf(lab.app, {QStringLiteral("plain"), QStringLiteral("serf")}, "dialect",
+                     start.error);
+    } else {
+        incompatible << o.app << o.bind << o.label;
+    }
+    for (const QCommandLineOption& other : std::as_const(incompatible)) {
+        if (parser.isSet(other)) {
+            start.error = CommandLine::tr("--%1 and --%2 exclude each other")
+                              .arg(lab.live ? QStringLiteral("live") : QStringLiteral("simulate"),
+                                   other.names().constFirst());
+            return;
+        }
+    }
+    if (parser.isSet(o.timing)) {
+        lab.timing = parser.value(o.timing);
+    }
+    const QString value = parser.value(o.simulate);
+    bool isNumber = false;
+    value.toInt(&isNumber);
+    if (lab.live && value.isEmpty()) {
+        lab.nodes = kDefaultLiveNodes;
+    } else if (isNumber) {
+        lab.nodes = readNumber(parser, o.simulate, kMaxLabNodes, start.error);
+    } else {
+        start.error = LabController::loadFile(value, lab);
+    }
+    ConnectionSettings settings;
+    settings.lab = lab;
+    start.connection = settings;
+}
+
+void readConnection(const QCommandLineParser& parser, const Options& o,
+                    const std::optional<std::string>& environmentKeys, StartOptions& start) {
+    const bool demo = parser.isSet(o.demo);
+    if (demo && parser.isSet(o.join)) {
+        start.error = CommandLine::tr("--demo and --join exclude each other");
+        return;
+    }
+    const bool observing = parser.isSet(o.observeTcp) || parser.isSet(o.observe);
+    if (observing &&
+        (demo || parser.isSet(o.join) || (parser.isSet(o.observeTcp) && parser.isSet(o.observe)))) {
+        start.error = CommandLine::tr("--peek, --tap, --join and --demo exclude each other");
+        return;
+    }
+    if (parser.isSet(o.simulate) || parser.isSet(o.live)) {
+        return readLab(parser, o, start);
+    }
+    if (parser.isSet(o.profile)) {
+        return readProfile(parser, o, environmentKeys, start);
+    }
+    ConnectionSettings settings;
+    settings.mode = parser.isSet(o.observeTcp) ? AccessMode::ObserveTcp
+                    : parser.isSet(o.observe)  ? AccessMode::Observe
+                                               : AccessMode::Join;
+    const QStringList addresses =
+        parser.values(o.join) + parser.values(o.observeTcp) + parser.values(o.observe);
+    const auto seeds = parseSeeds(addresses.join(QLatin1Char(' ')));
+    settings.seeds = seeds.value;
+    settings.allowMerge = parser.isSet(o.merge);
+    settings.name = parser.value(o.name);
+    settings.bind = parser.value(o.bind);
+    settings.advertise = parser.value(o.advertise);
+    settings.label = parser.value(o.label);
+    settings.meta = parser.value(o.meta);
+    const auto tags = parseTags(parser.values(o.tag).join(QLatin1Char('\n')));
+    settings.tags = tags.value;
+    settings.keys = readKeys(parser, o, environmentKeys, start.error);
+    if (parser.isSet(o.app)) {
+        settings.app = parser.value(o.app);
+    }
+    if (parser.isSet(o.timing)) {
+        settings.timing = parser.value(o.timing);
+    }
+    for (const QString& problem :
+         {seeds.error, validateBind(settings.bind), validateAdvertise(settings.advertise),
+          tags.error, validateLabel(settings.label), validateMeta(settings.meta)}) {
+        start.error = start.error.isEmpty() ? problem : start.error;
+    }
+    QStringList apps{QStringLiteral("auto"), QStringLiteral("plain"), QStringLiteral("serf")};
+    if (observing) {
+        apps << QStringLiteral("alertmanager");
+    }
+    requireOneOf(parser.value(o.app), apps, "dialect", start.error);
+    requireOneOf(settings.timing,
+                 {QStringLiteral("lan"), QStringLiteral("wan"), QStringLiteral("local")}, "timing",
+                 start.error);
+    if (demo) {
+        settings.demoNodes = readNumber(parser, o.demo, kMaxDemoNodes, start.error);
+    }
+    // A cluster of our own, that others are to join, is asked for by an address to listen on.
+    if (demo || observing || parser.isSet(o.join) || parser.isSet(o.bind)) {
+        start.connection = settings;
+    }
+}
+
+}  // namespace
+
+StartOptions parseCommandLine(const QStringList& arguments,
+                              const std::optional<std::string>& environmentKeys) {
+    StartOptions start;
+    QCommandLineParser parser;
+    const Options o;
+    parser.setApplicationDescription(
+        CommandLine::tr("See a gossip cluster as its members see it."));
+    parser.addOptions(o.all());
+    if (!parser.parse(insertDefaultNodeCounts(arguments))) {
+        start.error = parser.errorText();
+        return start;
+    }
+    if (parser.isSet(o.help)) {
+        start.printAndExit = parser.helpText();
+        return start;
+    }
+    if (parser.isSet(o.version)) {
+        start.printAndExit =
+            QStringLiteral("swimscope %1\n").arg(QCoreApplication::applicationVersion());
+        return start;
+    }
+    if (!parser.positionalArguments().isEmpty()) {
+        start.error = CommandLine::tr("%1 is not an option; see --help")
+                          .arg(parser.positionalArguments().constFirst());
+        return start;
+    }
+    readConnection(parser, o, environmentKeys, start);
+    start.theme = parser.value(o.theme);
+    start.language = parser.value(o.lang);
+    start.screenshotDirectory = parser.value(o.screenshot);
+    requireOneOf(start.theme,
+                 {QStringLiteral("light"), QStringLiteral("dark"), QStringLiteral("system")},
+                 "theme", start.error);
+    requireOneOf(start.language,
+                 {QStringLiteral("en"), QStringLiteral("zh_CN"), QStringLiteral("system")}, "lang",
+                 start.error);
+    if (parser.isSet(o.screenshotAfter)) {
+        const int seconds =
+            readNumber(parser, o.screenshotAfter, kMaxScreenshotDelaySeconds, start.error);
+        start.screenshotDelaySeconds = seconds;
+    }
+    return start;
+}
+
+}  // namespace swimscope::gui

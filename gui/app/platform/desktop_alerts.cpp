@@ -1,0 +1,136 @@
+#include "gui/app/platform/desktop_alerts.h"
+
+#include <QAction>
+#include <QApplication>
+#include <QMenu>
+#include <QSettings>
+#include <QSystemTrayIcon>
+#include <QUrl>
+#include <QWidget>
+#include <utility>
+
+#include "gui/models/status/findings_model.h"
+#include "gui/models/status/session_status.h"
+#include "gui/widgets/style/severity_glyph.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kEvaluateIntervalMs = 1000;
+
+QString enabledSettingsKey() {
+    return QStringLiteral("alerts/wanted");
+}
+
+/// A cluster's name may hold what settings take for a path.
+QString mutesSettingsKey(const QString& cluster) {
+    return QStringLiteral("alerts/muted-") + QString::fromLatin1(QUrl::toPercentEncoding(cluster));
+}
+
+}  // namespace
+
+DesktopAlerts::DesktopAlerts(const FindingsModel& findings, const SessionStatus& status,
+                             QAction& enabledAction, std::function<QString()> cluster,
+                             bool persistent, QWidget& window)
+    : QObject(&window),
+      m_findings(findings),
+      m_status(status),
+      m_enabledAction(enabledAction),
+      m_cluster(std::move(cluster)),
+      m_persistent(persistent),
+      m_window(window) {
+    m_enabledAction.setChecked(!persistent ||
+                               QSettings().value(enabledSettingsKey(), true).toBool());
+    connect(&m_enabledAction, &QAction::toggled, this, [this](bool on) {
+        if (m_persistent) {
+            QSettings().setValue(enabledSettingsKey(), on);
+        }
+    });
+    connect(&m_notifier, &DesktopNotifier::activated, this, [this] { raiseWindow(m_notifiedKey); });
+    connect(&findings, &FindingsModel::statusUpdated, this, &DesktopAlerts::evaluate);
+    connect(&m_timer, &QTimer::timeout, this, &DesktopAlerts::evaluate);
+    m_timer.setInterval(kEvaluateIntervalMs);
+    m_clock.start();
+}
+
+/// A cluster of others: what happens in our own labs calls nobody.
+bool DesktopAlerts::isLabOrDemo() const {
+    return m_status.demo() || m_status.lab() != LabKind::None;
+}
+
+void DesktopAlerts::resetForSession() {
+    m_policy.reset();
+    m_policy.setMuted({});
+    if (m_persistent && !isLabOrDemo()) {
+        const QStringList keys = QSettings().value(mutesSettingsKey(m_cluster())).toStringList();
+        m_policy.setMuted({keys.begin(), keys.end()});
+    }
+    isLabOrDemo() ? m_timer.stop() : m_timer.start();
+    updateTray();
+}
+
+void DesktopAlerts::mute(const QString& findingKey, bool muted) {
+    m_policy.mute(findingKey, muted);
+    if (m_persistent) {
+        QSettings().setValue(mutesSettingsKey(m_cluster()),
+                             QStringList(m_policy.muted().begin(), m_policy.muted().end()));
+    }
+}
+
+QString DesktopAlerts::title() const {
+    const QString brief = m_findings.headline().shortText();
+    return brief.isEmpty() ? m_cluster() : tr("%1, %2", "2 dead, prod").arg(brief, m_cluster());
+}
+
+void DesktopAlerts::evaluate() {
+    if (isLabOrDemo() || !m_findings.status()) {
+        return;
+    }
+    updateTray();
+    const bool windowActive = QApplication::activeWindow() != nullptr;
+    const auto alert = m_policy.evaluate(*m_findings.status(), m_clock.elapsed(), windowActive);
+    if (windowActive) {
+        m_notifier.close();
+    }
+    if (alert && m_enabledAction.isChecked()) {
+        m_notifiedKey = alert->key;
+        m_notifier.show(title(), alert->lines.join(QLatin1Char('\n')),
+                        alert->severity == diagnosis::Severity::Critical);
+        QApplication::alert(&m_window);
+    }
+}
+
+void DesktopAlerts::updateTray() {
+    if (isLabOrDemo() || !QSystemTrayIcon::isSystemTrayAvailable()) {
+        delete std::exchange(m_tray, nullptr);
+        return;
+    }
+    if (m_tray == nullptr) {
+        m_tray = new QSystemTrayIcon(this);
+        auto* menu = new QMenu(&m_window);
+        menu->setObjectName(QStringLiteral("trayMenu"));
+        menu->addAction(tr("Show the window"), this, [this] { raiseWindow({}); });
+        menu->addAction(&m_enabledAction);
+        connect(m_tray, &QObject::destroyed, menu, &QObject::deleteLater);
+        connect(m_tray, &QSystemTrayIcon::activated, this, [this] { raiseWindow({}); });
+        m_tray->setContextMenu(menu);
+    }
+    const QString tip = title() + QLatin1Char('\n') + m_findings.headline().text();
+    if (m_tray->toolTip() != tip || !m_tray->isVisible()) {
+        m_tray->setIcon(badgedAppIcon(m_findings.headline().level()));
+        m_tray->setToolTip(tip);
+        m_tray->show();
+    }
+}
+
+void DesktopAlerts::raiseWindow(const QString& findingKey) {
+    m_window.setWindowState(m_window.windowState() & ~Qt::WindowMinimized);
+    m_window.show();
+    m_window.raise();
+    m_window.activateWindow();
+    Q_EMIT windowRequested(QString(findingKey));
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_desktop_alerts.cpp"

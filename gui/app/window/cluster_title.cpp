@@ -1,0 +1,125 @@
+#include "gui/app/window/cluster_title.h"
+
+#include <QPushButton>
+#include <optional>
+#include <utility>
+
+#include "gui/app/controllers/connection_controller.h"
+#include "gui/app/controllers/lab_controller.h"
+#include "gui/app/window/help_dialogs.h"
+#include "gui/app/window/window_layout.h"
+#include "gui/app/window/window_widgets.h"
+#include "gui/bridge/session_bridge.h"
+#include "gui/pages/frame/connection_banner.h"
+#include "gui/pages/frame/side_bar.h"
+#include "gui/widgets/style/cluster_color.h"
+#include "gui/widgets/style/severity_glyph.h"
+#include "gui/widgets/style/theme.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kButtonSwatch = 10;
+
+struct Badge {
+    int count = 0;
+    std::optional<Glyph> mark;
+};
+
+/// As many as the headline speaks of; what is only worth knowing counts where nothing is wrong.
+Badge makeFindingsBadge(const FindingsModel& findings) {
+    const int critical = findings.countBySeverity(diagnosis::Severity::Critical);
+    const int warnings = findings.countBySeverity(diagnosis::Severity::Warning);
+    const int infos = findings.countBySeverity(diagnosis::Severity::Info);
+    if (critical + warnings > 0) {
+        return {critical + warnings, glyphOf(critical > 0 ? diagnosis::Severity::Critical
+                                                          : diagnosis::Severity::Warning)};
+    }
+    return infos > 0 ? Badge{infos, glyphOf(diagnosis::Severity::Info)} : Badge{};
+}
+
+}  // namespace
+
+ClusterTitle::ClusterTitle(SessionBridge& bridge, const WindowWidgets& parts,
+                           const WindowLayout& layout, const ConnectionController& connections,
+                           const LabController& labs, QWidget& window)
+    : QObject(&window),
+      m_bridge(bridge),
+      m_parts(parts),
+      m_layout(layout),
+      m_connections(connections),
+      m_labs(labs),
+      m_window(window) {
+    window.setWindowIcon(applicationIcon());
+    connect(&bridge.findings(), &FindingsModel::statusUpdated, this,
+            &ClusterTitle::onStatusUpdated);
+    connect(&bridge.lab(), &LabModel::nodesChanged, this, &ClusterTitle::refreshLabSummary);
+    connect(&labs, &LabController::started, this, &ClusterTitle::refresh);
+}
+
+QString ClusterTitle::name() const {
+    if (m_bridge.status().lab() != LabKind::None) {
+        const QString title = m_labs.title();
+        return title.isEmpty() ? tr("Lab") : tr("Lab: %1").arg(title);
+    }
+    return m_bridge.status().demo()                 ? tr("Demo")
+           : !m_connections.clusterName().isEmpty() ? m_connections.clusterName()
+                                                    : tr("Cluster");
+}
+
+void ClusterTitle::refresh() {
+    refreshButton();
+    refreshLabSummary();
+    const SessionStatus& status = m_bridge.status();
+    const ClusterProfile& cluster = m_connections.cluster();
+    const bool isLocalCluster = status.demo() || status.lab() != LabKind::None;
+    const bool production = cluster.production && !isLocalCluster;
+    m_parts.banner->setCluster(isLocalCluster ? QString() : cluster.color, production);
+    const QString title = production ? tr("%1 (production)").arg(name()) : name();
+    const QString brief = m_bridge.findings().headline().shortText();
+    const QString fullTitle =
+        brief.isEmpty() ? title : tr("%1, %2", "2 dead, prod").arg(brief, title);
+    m_window.setWindowTitle(m_layout.isSessionVisible() ? tr("%1 - Swimscope").arg(fullTitle)
+                                                        : QStringLiteral("Swimscope"));
+}
+
+void ClusterTitle::refreshButton() {
+    const SessionStatus& status = m_bridge.status();
+    const bool lab = status.lab() != LabKind::None;
+    const QColor color =
+        status.demo() || lab ? theme().s3 : clusterColor(m_connections.cluster().color);
+    QPushButton& button = *m_parts.cluster;
+    button.setText(name());
+    button.setIcon(QIcon(clusterSwatch(color, kButtonSwatch)));
+    button.setAccessibleName(tr("Cluster: %1").arg(name()));
+    button.setToolTip(
+        lab ? tr("Press to connect to a cluster")
+        : status.isMember()
+            ? tr("Others join at %1. Press to change this connection.").arg(status.address())
+            : tr("Press to change this connection."));
+}
+
+void ClusterTitle::refreshLabSummary() {
+    const sim::LabFrame& frame = m_bridge.lab().frame();
+    if (frame.nodes.empty() || frame.script == nullptr) {
+        return m_parts.banner->setNote({});
+    }
+    const QString nodes = tr("%n node(s)", nullptr, static_cast<int>(frame.nodes.size()));
+    m_parts.banner->setNote(
+        frame.live ? nodes : tr("%1, seed %2").arg(nodes).arg(frame.script->cluster.seed));
+}
+
+void ClusterTitle::onStatusUpdated() {
+    const FindingsModel& findings = m_bridge.findings();
+    const Badge badge = makeFindingsBadge(findings);
+    m_parts.sideBar->setBadge(SideBar::Findings, badge.count, badge.mark);
+    const ClusterHeadline::Level level = findings.headline().level();
+    if (std::exchange(m_level, level) != level) {
+        m_window.setWindowIcon(badgedAppIcon(level));
+    }
+    refresh();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_cluster_title.cpp"

@@ -1,0 +1,226 @@
+#include "gui/app/window/help_window.h"
+
+#include <QApplication>
+#include <QFile>
+#include <QHBoxLayout>
+#include <QHash>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QScreen>
+#include <QScrollBar>
+#include <QTextBlock>
+#include <QTextBrowser>
+#include <QVBoxLayout>
+#include <algorithm>
+#include <utility>
+
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr QSize kInitialSize(820, 620);
+constexpr int kContentsWidth = 220;
+constexpr int kTextMargin = 24;
+constexpr int kChapterGap = 28;
+constexpr int kTopicGap = 12;
+constexpr int kBlockNumberRole = Qt::UserRole;
+
+int topicForDialog(const QWidget& dialog, int fallback) {
+    static const QHash<QString, HelpWindow::Topic> topics{
+        {QStringLiteral("connectionDialog"), HelpWindow::Connecting},
+        {QStringLiteral("newLabDialog"), HelpWindow::NewLab},
+        {QStringLiteral("invitationWindow"), HelpWindow::Classroom},
+        {QStringLiteral("confirmDialog"), HelpWindow::Confirmations}};
+    const auto found = topics.find(dialog.objectName());
+    return found != topics.end() ? int(*found) : fallback;
+}
+
+}  // namespace
+
+HelpWindow::HelpWindow(QWidget* parent) : QDialog(parent) {
+    setObjectName(QStringLiteral("helpWindow"));
+    QFrame* side = makePanel(this, QStringLiteral("helpSide"), "profiles");
+    side->setFixedWidth(scaled(kContentsWidth));
+    m_search = new QLineEdit(side);
+    m_search->setObjectName(QStringLiteral("helpSearch"));
+    addClearButton(*m_search);
+    m_search->installEventFilter(this);
+    m_contents = new QListWidget(side);
+    m_contents->setObjectName(QStringLiteral("helpContents"));
+    m_contents->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_text = new QTextBrowser(this);
+    m_text->setObjectName(QStringLiteral("helpText"));
+    m_text->document()->setDocumentMargin(kTextMargin);
+    auto* column = new QVBoxLayout(side);
+    column->setContentsMargins(12, 12, 12, 12);
+    column->setSpacing(8);
+    column->addWidget(m_search);
+    column->addWidget(m_contents, 1);
+    auto* sides = makeRow(this);
+    sides->addWidget(side);
+    sides->addWidget(m_text, 1);
+    connect(m_search, &QLineEdit::textChanged, this, &HelpWindow::refresh);
+    connect(m_contents, &QListWidget::currentItemChanged, this, [this](QListWidgetItem* item) {
+        if (item != nullptr) {
+            const QTextBlock heading =
+                m_text->document()->findBlockByNumber(item->data(kBlockNumberRole).toInt());
+            const QTextCursor cursor(heading);
+            QScrollBar* bar = m_text->verticalScrollBar();
+            bar->setValue(bar->value() + m_text->cursorRect(cursor).top() - kTextMargin);
+        }
+    });
+    connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &HelpWindow::refresh);
+    connect(&Zoom::instance(), &Zoom::changed, this, &HelpWindow::refresh);
+    resize(kInitialSize.boundedTo(screen()->availableGeometry().size() * 9 / 10));
+    onLanguageChange(*this, [this] { retranslate(); });
+}
+
+HelpWindow& HelpWindow::forWindow(QWidget& window) {
+    auto* help = window.findChild<HelpWindow*>(QString(), Qt::FindDirectChildrenOnly);
+    return help != nullptr ? *help : *new HelpWindow(&window);
+}
+
+void HelpWindow::showPage(int page) {
+    m_page = page;
+    m_search->clear();
+    refresh();
+    m_search->setFocus();
+    show();
+    raise();
+    activateWindow();
+}
+
+void HelpWindow::loadChapters() {
+    QFile file(
+        QStringLiteral(":/help/%1.md").arg(tr("en", "name of the help's file in this language")));
+    m_chapters.clear();
+    if (!file.open(QIODevice::ReadOnly)) {
+        return;
+    }
+    for (const QString& line : QString::fromUtf8(file.readAll()).split(QLatin1Char('\n'))) {
+        if (line.startsWith(QLatin1String("# "))) {
+            m_chapters.append({line.mid(2), {}});
+        } else if (line.startsWith(QLatin1String("## "))) {
+            m_chapters.last().sections.append({line.mid(3), {}});
+        } else if (!line.isEmpty()) {
+            m_chapters.last().sections.last().text += line + QStringLiteral("\n\n");
+        }
+    }
+}
+
+void HelpWindow::refresh() {
+    const QStringList terms = m_search->text().split(QLatin1Char(' '), Qt::SkipEmptyParts);
+    const auto matchesSearch = [&terms](const Section& section) {
+        return std::all_of(terms.begin(), terms.end(), [&section](const QString& term) {
+            return section.title.contains(term, Qt::CaseInsensitive) ||
+                   section.text.contains(term, Qt::CaseInsensitive);
+        });
+    };
+    QString text;
+    for (int number = 0; number < m_chapters.size(); ++number) {
+        QList<Section> sections = m_chapters[number].sections;
+        if (number == 0 && m_page < sections.size()) {
+            sections.move(m_page, 0);
+        }
+        QString found;
+        for (const Section& section : std::as_const(sections)) {
+            if (matchesSearch(section)) {
+                found += QStringLiteral("## %1\n\n%2").arg(section.title, section.text);
+            }
+        }
+        if (!found.isEmpty()) {
+            text += QStringLiteral("# %1\n\n%2").arg(m_chapters[number].title, found);
+        }
+    }
+    m_text->setMarkdown(text.isEmpty() ? tr("Nothing here speaks of that.") : text);
+    styleHeadings();
+    highlightMatches(terms);
+}
+
+/// Gives the headings the window's own type, and lists them.
+void HelpWindow::styleHeadings() {
+    const QSignalBlocker quiet(m_contents);
+    m_contents->clear();
+    for (QTextBlock block = m_text->document()->begin(); block.isValid(); block = block.next()) {
+        const int level = block.blockFormat().headingLevel();
+        if (level == 0) {
+            continue;
+        }
+        QTextCursor heading(block);
+        QTextBlockFormat format = block.blockFormat();
+        const bool first = block.blockNumber() == 0;
+        format.setTopMargin(first ? 0 : scaled(level == 1 ? kChapterGap : kTopicGap));
+        format.setBottomMargin(scaled(4));
+        heading.setBlockFormat(format);
+        heading.select(QTextCursor::BlockUnderCursor);
+        QTextCharFormat type;
+        type.setFont(typeFont(level == 1 ? TypeRole::Page : TypeRole::Heading));
+        heading.setCharFormat(type);
+        auto* item = new QListWidgetItem(block.text(), m_contents);
+        item->setData(kBlockNumberRole, block.blockNumber());
+        if (level == 1) {
+            item->setFont(typeFont(TypeRole::SmallStrong));
+        }
+    }
+}
+
+void HelpWindow::highlightMatches(const QStringList& terms) {
+    QList<QTextEdit::ExtraSelection> hits;
+    for (const QString& term : terms) {
+        QTextCursor cursor(m_text->document());
+        while (!(cursor = m_text->document()->find(term, cursor)).isNull()) {
+            QTextEdit::ExtraSelection hit;
+            hit.cursor = cursor;
+            hit.format.setBackground(theme().sel);
+            hit.format.setForeground(theme().selText);
+            hits << hit;
+        }
+    }
+    m_text->setExtraSelections(hits);
+}
+
+/// Whoever has typed reads on without leaving the field.
+bool HelpWindow::eventFilter(QObject* watched, QEvent* event) {
+    if (watched == m_search && event->type() == QEvent::KeyPress) {
+        const int key = static_cast<QKeyEvent*>(event)->key();
+        if (key == Qt::Key_Up || key == Qt::Key_Down || key == Qt::Key_PageUp ||
+            key == Qt::Key_PageDown) {
+            return QCoreApplication::sendEvent(m_text, event);
+        }
+    }
+    return QDialog::eventFilter(watched, event);
+}
+
+void HelpWindow::retranslate() {
+    setWindowTitle(tr("Help - Swimscope"));
+    setAccessibleName(tr("Help"));
+    m_search->setPlaceholderText(tr("Search"));
+    m_search->setAccessibleName(tr("Search the help"));
+    m_contents->setAccessibleName(tr("Contents"));
+    m_text->setAccessibleName(tr("Help"));
+    loadChapters();
+    refresh();
+}
+
+DialogHelpFilter::DialogHelpFilter(std::function<int()> page, QObject* parent)
+    : QObject(parent), m_page(std::move(page)) {
+    qApp->installEventFilter(this);
+}
+
+bool DialogHelpFilter::eventFilter(QObject* watched, QEvent* event) {
+    QWidget* dialog = QApplication::activeModalWidget();
+    if (dialog == nullptr || event->type() != QEvent::KeyPress || !watched->isWidgetType() ||
+        !static_cast<QKeyEvent*>(event)->matches(QKeySequence::HelpContents)) {
+        return QObject::eventFilter(watched, event);
+    }
+    HelpWindow::forWindow(*dialog).showPage(topicForDialog(*dialog, m_page()));
+    return true;
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_help_window.cpp"

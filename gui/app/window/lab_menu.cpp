@@ -1,0 +1,94 @@
+#include "gui/app/window/lab_menu.h"
+
+#include "gui/lab/panels/fault_menu.h"
+#include "gui/lab/timeline/time_requests.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+
+LabMenu::LabMenu(LabModel& model, QWidget* parent) : QMenu(parent), m_model(model) {
+    setObjectName(QStringLiteral("labMenu"));
+    setToolTipsVisible(true);
+    m_run = addLabAction("labMenuRun", &LabMenu::toggleRunning);
+    addSeparator();
+    m_event = addLabAction("labMenuStepEvent", &LabMenu::stepEvent);
+    m_period = addLabAction("labMenuStepPeriod", &LabMenu::stepPeriod);
+    m_tick = addLabAction("labMenuStepTick", &LabMenu::stepTick);
+    m_back = addLabAction("labMenuBack", &LabMenu::stepBack);
+    addSeparator();
+    m_faults = addMenu(QString());
+    m_faults->setObjectName(QStringLiteral("labMenuFaults"));
+    m_faults->setIcon(gui::icon(QStringLiteral("cut-link")));
+    connect(m_faults, &QMenu::aboutToShow, this, &LabMenu::fillFaults);
+    connect(this, &QMenu::aboutToShow, this, &LabMenu::refresh);
+    const auto updateVisibility = [this] { menuAction()->setVisible(m_model.hasNodes()); };
+    connect(&model, &LabModel::nodesChanged, this, updateVisibility);
+    updateVisibility();
+    onLanguageChange(*this, [this] { retranslate(); });
+    refresh();
+}
+
+QAction* LabMenu::addLabAction(const char* name, void (LabMenu::*slot)()) {
+    QAction* action = addAction(QString());
+    action->setObjectName(QLatin1String(name));
+    connect(action, &QAction::triggered, this, slot);
+    return action;
+}
+
+void LabMenu::refresh() {
+    const sim::LabFrame& frame = m_model.frame();
+    const QString disabledReason = frame.live
+                                       ? tr("Real sockets go by the clock: nothing can be stopped, "
+                                            "stepped or taken back.")
+                                   : m_model.hasEnded()  ? tr("The lab has ended.")
+                                   : !m_model.hasNodes() ? tr("No lab is open")
+                                                         : QString();
+    for (QAction* action : {m_run, m_event, m_period, m_tick}) {
+        setDisabledReason(*action, disabledReason);
+    }
+    setDisabledReason(*m_back, disabledReason.isEmpty() && frame.steps == 0
+                                   ? tr("Nothing has happened yet")
+                                   : disabledReason);
+    m_run->setText(frame.running ? tr("&Pause") : tr("&Run"));
+    m_run->setIcon(gui::icon(frame.running ? QStringLiteral("pause") : QStringLiteral("run")));
+}
+
+void LabMenu::fillFaults() {
+    fillFaultMenu(*m_faults, m_model);
+}
+
+void LabMenu::toggleRunning() {
+    TimeRequests(m_model).toggleRunning();
+}
+
+void LabMenu::stepBack() {
+    TimeRequests(m_model).stepBack(sim::StepPlayback::Unit::Event);
+}
+
+void LabMenu::stepEvent() {
+    TimeRequests(m_model).stepForward(sim::StepPlayback::Unit::Event);
+}
+
+void LabMenu::stepPeriod() {
+    TimeRequests(m_model).stepForward(sim::StepPlayback::Unit::ProbePeriod);
+}
+
+void LabMenu::stepTick() {
+    TimeRequests(m_model).stepForward(sim::StepPlayback::Unit::GossipTick);
+}
+
+void LabMenu::retranslate() {
+    setTitle(tr("&Lab"));
+    m_event->setText(tr("Step one &event"));
+    m_period->setText(tr("Step one probe pe&riod"));
+    m_tick->setText(tr("Step one &gossip tick"));
+    m_back->setText(tr("Step &back one event"));
+    m_faults->setTitle(tr("&Faults"));
+    m_faults->setAccessibleName(tr("Faults"));
+    refresh();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_lab_menu.cpp"

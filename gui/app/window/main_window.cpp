@@ -1,0 +1,333 @@
+#include "gui/app/window/main_window.h"
+
+#include <QApplication>
+#include <QClipboard>
+#include <QCloseEvent>
+#include <QDateTime>
+#include <QDockWidget>
+#include <QMenu>
+#include <QPushButton>
+#include <QTimer>
+
+#include "gui/app/controllers/row_export.h"
+#include "gui/app/platform/desktop_alerts.h"
+#include "gui/app/window/cluster_menus.h"
+#include "gui/app/window/help_dialogs.h"
+#include "gui/app/window/help_window.h"
+#include "gui/bridge/session_bridge.h"
+#include "gui/pages/connect/welcome_page.h"
+#include "gui/pages/connectivity/connectivity_page.h"
+#include "gui/pages/findings/findings_page.h"
+#include "gui/pages/frame/connection_banner.h"
+#include "gui/pages/frame/failure_banner.h"
+#include "gui/pages/frame/session_pages.h"
+#include "gui/pages/frame/side_bar.h"
+#include "gui/pages/frame/status_line.h"
+#include "gui/pages/member_views/member_views_page.h"
+#include "gui/pages/nodes/node_details_view.h"
+#include "gui/pages/nodes/node_table_view.h"
+#include "gui/pages/nodes/nodes_page.h"
+#include "gui/pages/nodes/selection_summary.h"
+#include "gui/pages/row_menu.h"
+#include "gui/pages/table_page.h"
+#include "gui/widgets/button_key_filter.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kTickMilliseconds = 1000;
+constexpr int kDemoNodes = 5;
+constexpr int kMaxRecent = 5;
+
+}  // namespace
+
+MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileStore& profiles,
+                       KeyStore& keyStore, Persistence persistence)
+    : m_bridge(bridge),
+      m_persistence(persistence),
+      m_menus(*this),
+      m_connections(bridge, profiles, keyStore, *this),
+      m_lessons(persistence == Persistence::Disabled ? QString() : LessonLibrary::defaultFolder()),
+      m_labs(bridge, m_lessons, *this),
+      m_parts(*this, bridge, m_menus, m_connections),
+      m_layout(m_parts, m_menus, *this),
+      m_pages(bridge, m_parts, m_menus, m_layout, this),
+      m_sending(bridge, m_parts, m_connections, *this),
+      m_title(bridge, m_parts, m_layout, m_connections, m_labs, *this),
+      m_labBindings(bridge.lab(), m_labs, m_lessons, m_parts, m_menus, *this),
+      m_actionEnabler(bridge, m_parts, m_menus, m_layout, m_pages, m_labs, this),
+      m_shutdown(bridge, *m_parts.status, *this),
+      m_appearance(m_menus, translator, *this) {
+    setObjectName(QStringLiteral("mainWindow"));
+    setAccessibleName(QStringLiteral("Swimscope"));
+    setContextMenuPolicy(Qt::PreventContextMenu);
+    new ButtonKeyFilter(this);
+    connectSession();
+    connectSessionActions();
+    connectNodeActions();
+    connectClusterActions();
+    connectRowActions();
+    connectAlerts(persistence == Persistence::Enabled);
+    connectHelp();
+    if (persistence == Persistence::Enabled) {
+        m_appearance.restore(m_layout, m_parts.pages->nodes(), bridge.console());
+        m_connections.restore();
+    }
+    onLanguageChange(*this, [this] { retranslate(); });
+    m_layout.setSessionVisible(false);
+}
+
+/// What the window shows follows the session.
+void MainWindow::connectSession() {
+    connect(&m_bridge, &SessionBridge::started, this, [this] { m_layout.setSessionVisible(true); });
+    connect(&m_bridge, &SessionBridge::stopped, this, &MainWindow::refresh);
+    connect(&m_bridge, &SessionBridge::quitRequested, this, &QWidget::close);
+    connect(&m_bridge.status(), &SessionStatus::changed, this, &MainWindow::refresh);
+    connect(&m_layout, &WindowLayout::sessionVisibilityChanged, this, &MainWindow::refresh);
+    connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &MainWindow::refresh);
+    connect(&m_connections, &ConnectionController::started, this,
+            [this] { m_pages.showPage(SideBar::Nodes); });
+    connect(&m_labs, &LabController::started, this, [this] { m_pages.showPage(SideBar::Lab); });
+    connect(&m_pages, &PageNavigator::pageShown, this, &MainWindow::tick);
+    auto* ticker = new QTimer(this);
+    connect(ticker, &QTimer::timeout, this, &MainWindow::tick);
+    ticker->start(kTickMilliseconds);
+}
+
+/// To a session, to another one, to another contact with the same cluster, and back.
+void MainWindow::connectSessionActions() {
+    const WelcomePage* welcome = m_parts.welcome;
+    connect(welcome, &WelcomePage::observeRequested, this, [this](const QString& seed) {
+        ConnectionSettings settings;
+        settings.mode = AccessMode::ObserveTcp;
+        settings.seeds = QStringList{seed};
+        m_parts.welcome->setError(startSession(settings));
+    });
+    connect(welcome, &WelcomePage::connectRequested, this, [this] { m_connections.openDialog(); });
+    connect(welcome, &WelcomePage::recentRequested, &m_connections,
+            &ConnectionController::startRecent);
+    connect(welcome, &WelcomePage::demoRequested, this, &MainWindow::startDemo);
+    connect(m_menus.openDemo, &QAction::triggered, this, [this] { startDemo(kDemoNodes); });
+    connect(m_menus.connectTo, &QAction::triggered, this, [this] { m_connections.openDialog(); });
+    connect(m_parts.cluster, &QPushButton::clicked, &m_connections,
+            &ConnectionController::editCurrentConnection);
+    setupRecentMenu(*m_menus.recent, m_connections);
+    connect(&m_connections.recents(), &RecentClusters::changed, this,
+            &MainWindow::updateRecentClusters);
+    const FailureBanner* failure = &m_parts.pages->failure();
+    connect(failure, &FailureBanner::retryRequested, &m_connections, &ConnectionController::retry);
+    connect(failure, &FailureBanner::diagnoseRequested, &m_connections,
+            &ConnectionController::diagnose);
+    connect(failure, &FailureBanner::connectRequested, &m_connections,
+            &ConnectionController::editCurrentConnection);
+    connect(&m_connections, &ConnectionController::diagnosingChanged, failure,
+            &FailureBanner::setDiagnosing);
+    for (int level = 0; level < m_menus.accessModes.size(); ++level) {
+        connect(m_menus.accessModes[level], &QAction::triggered, this, [this, level] {
+            m_connections.setAccessMode(static_cast<AccessMode>(level));
+            refresh();
+        });
+    }
+    connect(m_menus.disconnect, &QAction::triggered, &m_shutdown, &GracefulShutdown::begin);
+    connect(m_menus.startPage, &QAction::triggered, this, &MainWindow::goToStartPage);
+    connect(m_menus.quit, &QAction::triggered, this, &QWidget::close);
+}
+
+/// What is asked of one member, wherever it is pressed.
+void MainWindow::connectNodeActions() {
+    const auto run = [this](const QString& name) {
+        m_bridge.setDemoNodeRunning(name, /*running=*/true);
+    };
+    const auto kill = [this](const QString& name) {
+        m_bridge.setDemoNodeRunning(name, /*running=*/false);
+    };
+    const RowMenu* menu = &m_parts.pages->rowMenu();
+    connect(menu, &RowMenu::pingRequested, &m_bridge, &SessionBridge::ping);
+    connect(menu, &RowMenu::killRequested, &m_bridge, kill);
+    connect(menu, &RowMenu::restartRequested, &m_bridge, run);
+    connect(m_parts.details, &NodeDetailsView::pingRequested, &m_bridge, &SessionBridge::ping);
+    connect(m_parts.details, &NodeDetailsView::killRequested, &m_bridge, kill);
+    connect(m_parts.details, &NodeDetailsView::restartRequested, &m_bridge, run);
+    connect(m_menus.ping, &QAction::triggered, this,
+            [this] { m_bridge.ping(m_pages.selectedNode()); });
+    connect(m_menus.kill, &QAction::triggered, this,
+            [this, kill] { kill(m_pages.selectedNode()); });
+    connect(m_menus.restart, &QAction::triggered, this,
+            [this, run] { run(m_pages.selectedNode()); });
+    connect(menu, &RowMenu::fetchRequested, this, [this](const QString& name) {
+        if (const NodeRecord* node = m_bridge.nodes().record(name)) {
+            // The console tells what came of it.
+            m_bridge.submitLine(QStringLiteral("peek ") + node->address);
+            m_layout.setConsoleVisible(true);
+            m_pages.showReportedState(name, name);
+        }
+    });
+}
+
+/// What is asked of all members.
+void MainWindow::connectClusterActions() {
+    SessionPages& pages = *m_parts.pages;
+    connect(&pages.memberViews(), &MemberViewsPage::pollRequested, &m_bridge,
+            &SessionBridge::pollNow);
+    connect(&pages.findings(), &FindingsPage::pollRequested, &m_bridge, &SessionBridge::pollNow);
+    connect(&pages.findings(), &FindingsPage::lookupRequested, this,
+            [this] { m_bridge.submitLine(QStringLiteral("find")); });
+    const auto measure = [this] { m_sending.submitLine(QStringLiteral("links")); };
+    connect(&pages.connectivity(), &ConnectivityPage::measureRequested, this, measure);
+    connect(&pages.findings(), &FindingsPage::measureRequested, this, measure);
+}
+
+void MainWindow::connectRowActions() {
+    // These are off where the page has no rows.
+    connect(m_menus.copyRows, &QAction::triggered, this,
+            [this] { RowMenu::copyRows(*m_parts.pages->table(), RowMenu::CopyFormat::Text); });
+    connect(m_menus.copyJson, &QAction::triggered, this,
+            [this] { RowMenu::copyRows(*m_parts.pages->table(), RowMenu::CopyFormat::Json); });
+    connect(m_menus.exportRows, &QAction::triggered, this, [this] {
+        exportRows(m_parts.pages->table()->plainRows(TablePage::Rows::Visible), m_title.name(),
+                   *this,
+                   [this](const QString& done) { m_parts.status->showTemporaryMessage(done); });
+    });
+    connect(m_menus.copyAddress, &QAction::triggered, this,
+            [this] { QApplication::clipboard()->setText(m_bridge.status().address()); });
+    connect(m_menus.clearConsole, &QAction::triggered, &m_bridge.console(), &ConsoleModel::clear);
+}
+
+void MainWindow::connectAlerts(bool persistent) {
+    auto* alerts = new DesktopAlerts(
+        m_bridge.findings(), m_bridge.status(), *m_menus.alerts, [this] { return m_title.name(); },
+        persistent, *this);
+    connect(alerts, &DesktopAlerts::windowRequested, &m_pages, &PageNavigator::showFinding);
+    connect(&m_bridge, &SessionBridge::started, alerts, &DesktopAlerts::resetForSession);
+    FindingsPage& findings = m_parts.pages->findings();
+    findings.setMutePredicate([alerts](const QString& key) { return alerts->isMuted(key); });
+    connect(&findings, &FindingsPage::muteRequested, alerts, &DesktopAlerts::mute);
+}
+
+void MainWindow::connectHelp() {
+    const auto page = [this] {
+        return m_layout.isSessionVisible() ? m_parts.pages->view()
+                                           : static_cast<int>(HelpWindow::StartPage);
+    };
+    connect(m_menus.help, &QAction::triggered, this,
+            [this, page] { HelpWindow::forWindow(*this).showPage(page()); });
+    new DialogHelpFilter(page, this);
+    connect(m_menus.shortcuts, &QAction::triggered, this, [this] { showShortcuts(m_menus, this); });
+    connect(m_menus.about, &QAction::triggered, this, [this] { showAbout(this); });
+}
+
+QString MainWindow::startSession(const ConnectionSettings& settings) {
+    if (settings.lab) {
+        return startLab(*settings.lab);
+    }
+    ClusterProfile cluster;
+    cluster.settings = settings;
+    QString error = m_connections.start(cluster);
+    refresh();
+    return error;
+}
+
+QString MainWindow::startLab(const LabRequest& request) {
+    return m_labs.start(request);
+}
+
+void MainWindow::startProfile(const QString& id, const QVector<QByteArray>& keys) {
+    m_connections.startSaved(id, keys);
+}
+
+void MainWindow::startDemo(int nodes) {
+    ConnectionSettings settings;
+    settings.demoNodes = nodes;
+    m_parts.status->setProgress(startSession(settings));
+}
+
+void MainWindow::openConnectionDialog(const ConnectionSettings& settings, const QString& failure) {
+    ClusterProfile cluster;
+    cluster.settings = settings;
+    m_connections.openDialog(cluster, failure);
+}
+
+void MainWindow::goToStartPage() {
+    const bool joined = m_bridge.status().connectionState().mode == AccessMode::Join &&
+                        m_bridge.status().lab() == LabKind::None;
+    if (m_bridge.isRunning()) {
+        if (!confirmLeave(m_title.name(), joined, this)) {
+            return;
+        }
+        m_shutdown.begin();
+    }
+    m_layout.setSessionVisible(false);
+}
+
+void MainWindow::updateRecentClusters() {
+    const QList<RecentCluster> recent = m_connections.recents().list(kMaxRecent);
+    QList<RecentCluster> unused = m_connections.recents().saved();
+    unused.removeIf([](const RecentCluster& cluster) { return cluster.lastUsedAt != 0; });
+    m_parts.welcome->setRecent((recent + unused).mid(0, kMaxRecent),
+                               QDateTime::currentMSecsSinceEpoch());
+    setDisabledReason(*m_menus.recent->menuAction(),
+                      recent.isEmpty() ? tr("No cluster has been connected to yet") : QString());
+}
+
+void MainWindow::tick() {
+    const qint64 now = m_bridge.status().referenceTime();
+    m_bridge.nodes().tick(now);
+    const qint64 clock = m_bridge.nodes().referenceTime();
+    if (m_parts.detailsDock->isVisible()) {
+        m_parts.details->tick(clock);
+    }
+    SessionPages& pages = *m_parts.pages;
+    pages.summary().tick(clock);
+    m_parts.banner->tick();
+    pages.memberViews().tick(now);
+    pages.connectivity().tick(now);
+    pages.findings().tick(now);
+}
+
+void MainWindow::closeEvent(QCloseEvent* event) {
+    event->setAccepted(m_shutdown.requestClose());
+    if (!event->isAccepted()) {
+        return;
+    }
+    if (m_persistence == Persistence::Enabled) {
+        m_appearance.save(m_layout, m_parts.pages->nodes(), m_bridge.console());
+        m_connections.save();
+    }
+    QCoreApplication::quit();
+}
+
+bool MainWindow::event(QEvent* event) {
+    const bool done = QMainWindow::event(event);
+    // Not at a change of the palette: looking at the desktop's changes it and puts it back.
+    if (event->type() == QEvent::ThemeChange) {
+        ThemeNotifier::instance().refreshDesktopTheme();
+    }
+    return done;
+}
+
+void MainWindow::resizeEvent(QResizeEvent* event) {
+    QMainWindow::resizeEvent(event);
+    m_layout.fitToWidth();
+}
+
+/// Whatever follows from the state of the session.
+void MainWindow::refresh() {
+    m_parts.pages->nodes().table().setMode(m_bridge.status().connectionState().mode);
+    m_title.refresh();
+    m_sending.refresh();
+    m_actionEnabler.refresh();
+}
+
+void MainWindow::retranslate() {
+    m_menus.retranslate();
+    m_parts.retranslate();
+    m_labBindings.rebuildLessonActions();
+    updateRecentClusters();
+    refresh();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_main_window.cpp"

@@ -1,0 +1,304 @@
+#include "gui/app/window/screenshot_tour.h"
+
+#include <QApplication>
+#include <QCursor>
+#include <QEventLoop>
+#include <QFile>
+#include <QLocale>
+#include <QTemporaryDir>
+#include <QTextStream>
+#include <QTimer>
+#include <array>
+#include <cstdio>
+#include <utility>
+
+#include "gui/app/window/main_window.h"
+#include "gui/bridge/session_bridge.h"
+#include "gui/lab/lab_page.h"
+#include "gui/lab/runs/comparison_formatter.h"
+#include "gui/lab/runs/new_lab_dialog.h"
+#include "gui/models/common/text_format.h"
+#include "gui/models/connection/key_store.h"
+#include "gui/models/connection/profile_store.h"
+#include "gui/pages/connect/connection_dialog.h"
+#include "gui/pages/frame/side_bar.h"
+#include "gui/widgets/style/theme.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kEventLines = 20;
+constexpr int kRetryMilliseconds = 500;
+/// A view of the lab may have a part of the run gone through again.
+constexpr int kLabViewMilliseconds = 1500;
+/// How long a killed node may take to become suspect before the pictures are taken anyway.
+constexpr int kMaxRetries = 40;
+
+void saveScreenshot(QWidget& widget, const QString& path) {
+    if (!widget.grab().save(path)) {
+        std::fprintf(stderr, "swimscope: Cannot write %s\n", qPrintable(path));
+    }
+}
+
+/// Lets layouts and paint events of the last change happen before a picture is taken, and so long
+/// whatever a view asks of its session.
+void processEventsFor(int milliseconds = 0) {
+    QEventLoop loop;
+    QTimer::singleShot(milliseconds, &loop, &QEventLoop::quit);
+    loop.exec();
+    for (int i = 0; i < 5; ++i) {
+        QCoreApplication::sendPostedEvents();
+        QCoreApplication::processEvents();
+    }
+}
+
+QString formatField(const QString& name, const QString& value) {
+    return name.leftJustified(14) + value + QLatin1Char('\n');
+}
+
+QString formatThreeDecimals(std::optional<double> value) {
+    return value ? QString::number(*value, 'f', 3) : TextFormat::placeholder();
+}
+
+QString membersText(const NodeTableModel& nodes) {
+    QString text;
+    for (const QString& name : nodes.nodeNames()) {
+        const NodeRecord* record = nodes.record(name);
+        const RttSummary rtt = record->rttSummary();
+        text += QStringLiteral(
+                    "  %1 %2 %3 incarnation %4  rtt min %5 median %6 p99 %7 ms, %8 samples, loss "
+                    "%9 %\n")
+                    .arg(name.leftJustified(16), record->address.leftJustified(22),
+                         QString::fromLatin1(memberStateName(record->state())).leftJustified(8))
+                    .arg(record->incarnation)
+                    .arg(formatThreeDecimals(rtt.min), formatThreeDecimals(rtt.median),
+                         formatThreeDecimals(rtt.p99))
+                    .arg(rtt.samples)
+                    .arg(rtt.lossPercent ? QString::number(*rtt.lossPercent, 'f', 1)
+                                         : TextFormat::placeholder());
+    }
+    return text;
+}
+
+QString tailText(const QAbstractItemModel& model, int rows) {
+    QString text;
+    for (int row = qMax(0, model.rowCount() - rows); row < model.rowCount(); ++row) {
+        QStringList cells;
+        for (int column = 0; column < model.columnCount(); ++column) {
+            cells << model.index(row, column).data().toString();
+        }
+        text += QStringLiteral("  ") + cells.join(QStringLiteral("  ")) + QLatin1Char('\n');
+    }
+    return text;
+}
+
+}  // namespace
+
+ScreenshotTour::ScreenshotTour(MainWindow& window, SessionBridge& bridge, const QString& directory,
+                               int seconds, QObject* parent)
+    : QObject(parent),
+      m_window(window),
+      m_bridge(bridge),
+      m_directory(directory),
+      m_seconds(seconds) {}
+
+void ScreenshotTour::captureWelcomeScreen(MainWindow& window, const QString& directory) {
+    const ThemeChoice before = ThemeNotifier::instance().choice();
+    QDir().mkpath(directory);
+    for (const char* theme : {"light", "dark"}) {
+        ThemeNotifier::instance().apply(parseThemeChoice(QLatin1String(theme)));
+        processEventsFor();
+        saveScreenshot(window, QDir(directory).filePath(
+                                   QStringLiteral("welcome-%1.png").arg(QLatin1String(theme))));
+    }
+    ThemeNotifier::instance().apply(before);
+}
+
+void ScreenshotTour::start() {
+    m_directory.mkpath(QStringLiteral("."));
+    QTimer::singleShot(m_seconds * 500, this, &ScreenshotTour::runScenario);
+    QTimer::singleShot(m_seconds * 1000, this, &ScreenshotTour::captureAll);
+}
+
+/// One node dies and one becomes slow, so that there is something to see from the first. A script
+/// has its own troubles.
+void ScreenshotTour::injectLabFaults() {
+    LabModel& lab = m_bridge.lab();
+    const auto nodes = static_cast<sim::HostId>(lab.frame().nodes.size());
+    if (nodes < 3 || !lab.frame().script || !lab.frame().script->entries.empty()) {
+        return;
+    }
+    lab.select({nodes / 2});
+    sim::CompareWith comparison;
+    const OptionOverrides options = ComparisonFormatter::presets().front().options;
+    for (auto it = options.cbegin(); it != options.cend(); ++it) {
+        comparison.options[it.key().toStdString()] = it.value().toStdString();
+    }
+    if (!lab.frame().live) {
+        lab.request(std::move(comparison));
+        lab.request(sim::StartBroadcast{nodes / 4 + 1});
+    }
+    lab.requestFault(sim::Kill{nodes - 1});
+    lab.requestFault(sim::Slow{nodes / 2, sim::Latency::constant(std::chrono::seconds(3))});
+}
+
+void ScreenshotTour::runScenario() {
+    if (m_bridge.status().lab() != LabKind::None) {
+        return injectLabFaults();
+    }
+    QStringList peers;
+    for (const QString& name : m_bridge.nodes().nodeNames()) {
+        const NodeRecord* record = m_bridge.nodes().record(name);
+        if (record->demo && !record->isLocal) {
+            peers << name;
+        }
+    }
+    m_bridge.submitLine(QStringLiteral("members"));
+    m_bridge.submitLine(QStringLiteral("health"));
+    // Somebody else's cluster is looked at and not spoken to.
+    if (peers.isEmpty()) {
+        return;
+    }
+    m_killedNode = peers.last();
+    m_bridge.setDemoNodeRunning(m_killedNode, /*running=*/false);
+    m_bridge.send({peers.first(), QByteArrayLiteral("{\"cmd\":\"flush\",\"cache\":\"sessions\"}"),
+                   /*reliable=*/true, /*text=*/true});
+    m_bridge.send({peers.first(), QByteArrayLiteral("\x01\x02\x2a\xff\x10"), /*reliable=*/false,
+                   /*text=*/false});
+    m_bridge.ping(peers.first());
+    m_bridge.send({{}, QByteArrayLiteral("deploy v42"), /*reliable=*/false, /*text=*/true});
+    m_bridge.submitLine(QStringLiteral("send nobody-here hello"));
+}
+
+void ScreenshotTour::captureAll() {
+    const NodeTableModel& nodes = m_bridge.nodes();
+    const int unhealthy =
+        nodes.countByState(MemberState::Suspect) + nodes.countByState(MemberState::Dead);
+    if (!m_killedNode.isEmpty() && unhealthy == 0 && m_retries < kMaxRetries) {
+        ++m_retries;
+        QTimer::singleShot(kRetryMilliseconds, this, &ScreenshotTour::captureAll);
+        return;
+    }
+    if (!m_killedNode.isEmpty()) {
+        m_window.selectNode(m_killedNode);
+    }
+    const ThemeChoice before = ThemeNotifier::instance().choice();
+    captureTheme(QStringLiteral("light"));
+    captureTheme(QStringLiteral("dark"));
+    ThemeNotifier::instance().apply(before);
+    finish();
+}
+
+void ScreenshotTour::captureLab(const QString& theme) {
+    const std::array<const char*, LabPage::ViewCount> names = {"map", "space-time", "compare",
+                                                               "dissemination"};
+    for (int view = 0; view < LabPage::ViewCount; ++view) {
+        m_window.showLabView(view);
+        processEventsFor(kLabViewMilliseconds);
+        capture(QStringLiteral("lab-%1-%2")
+                    .arg(QLatin1String(names[static_cast<std::size_t>(view)]), theme));
+    }
+    m_window.showLabView(LabPage::Map);
+    m_window.setProjectorMode(true);
+    processEventsFor(kLabViewMilliseconds);
+    capture(QStringLiteral("lab-projector-") + theme);
+    m_window.setProjectorMode(false);
+    processEventsFor(kRetryMilliseconds);
+    NewLabDialog dialog({}, &m_window);
+    dialog.show();
+    processEventsFor();
+    saveScreenshot(dialog, m_directory.filePath(QStringLiteral("lab-new-%1.png").arg(theme)));
+}
+
+void ScreenshotTour::captureTheme(const QString& theme) {
+    ThemeNotifier::instance().apply(parseThemeChoice(theme));
+    // A pointer over the table would hold back the sorting, and only an active window shows a full
+    // selection.
+    QCursor::setPos(0, 0);
+    m_window.activateWindow();
+    processEventsFor();
+    if (m_bridge.status().lab() != LabKind::None) {
+        captureLab(theme);
+    }
+    m_window.showView(SideBar::Nodes);
+    capture(QStringLiteral("nodes-") + theme);
+    const bool polling = m_bridge.memberViews().isPolling();
+    if (polling || m_bridge.status().lab() != LabKind::None) {
+        m_window.showView(SideBar::MemberViews);
+        capture(QStringLiteral("beliefs-") + theme);
+    }
+    if (polling) {
+        m_window.showView(SideBar::Connectivity);
+        capture(QStringLiteral("links-") + theme);
+        m_window.showView(SideBar::Findings);
+        capture(QStringLiteral("findings-") + theme);
+    }
+    m_window.showView(SideBar::Events);
+    capture(QStringLiteral("events-") + theme);
+    m_window.showView(SideBar::Messages);
+    capture(QStringLiteral("messages-") + theme);
+    m_window.showView(SideBar::Nodes);
+    m_window.setConsoleVisible(true);
+    capture(QStringLiteral("console-") + theme);
+    m_window.setConsoleVisible(false);
+    // Pictures are shown to others: nobody's own profiles are in them.
+    const QTemporaryDir empty;
+    ProfileStore profiles(empty.path());
+    KeyStore keyStore(makeKeyring());
+    ConnectionDialog dialog(profiles, keyStore, &m_window);
+    dialog.show();
+    processEventsFor();
+    saveScreenshot(dialog, m_directory.filePath(QStringLiteral("connection-%1.png").arg(theme)));
+}
+
+void ScreenshotTour::capture(const QString& name) {
+    m_window.tick();
+    processEventsFor();
+    saveScreenshot(m_window, m_directory.filePath(name + QStringLiteral(".png")));
+}
+
+QString ScreenshotTour::summary(SessionBridge& bridge) {
+    const NodeTableModel& nodes = bridge.nodes();
+    const SessionStatus& status = bridge.status();
+    QString text = formatField(QStringLiteral("member"),
+                               status.nodeName() + QStringLiteral(" at ") + status.address());
+    text += formatField(QStringLiteral("dialect"), status.app());
+    text += formatField(QStringLiteral("encrypted"),
+                        status.encrypted() ? QStringLiteral("yes") : QStringLiteral("no"));
+    text += formatField(QStringLiteral("health score"), QString::number(status.healthScore()));
+    text +=
+        formatField(status.isObserving() ? QStringLiteral("bytes/s") : QStringLiteral("packets/s"),
+                    QStringLiteral("in %1, out %2")
+                        .arg(status.trafficRate().in, 0, 'f', 1)
+                        .arg(status.trafficRate().out, 0, 'f', 1));
+    text += formatField(QStringLiteral("dropped"), QString::number(status.dropped()));
+    text += formatField(QStringLiteral("rejected"), QString::number(status.rejected()));
+    QStringList states;
+    for (const MemberState state : kMemberStates) {
+        states << QStringLiteral("%1 %2")
+                      .arg(nodes.countByState(state))
+                      .arg(QLatin1String(memberStateName(state)));
+    }
+    text += formatField(QStringLiteral("states"), states.join(QStringLiteral(", ")));
+    text += QStringLiteral("\nmembers\n") + membersText(nodes);
+    text += QStringLiteral("\nevents (the last of %1)\n").arg(bridge.events().totalCount()) +
+            tailText(bridge.events(), kEventLines);
+    text += QStringLiteral("\nmessages\n") + tailText(bridge.messages(), kEventLines);
+    return text;
+}
+
+void ScreenshotTour::finish() {
+    QFile file(m_directory.filePath(QStringLiteral("summary.txt")));
+    if (!file.open(QIODevice::WriteOnly | QIODevice::Truncate) ||
+        file.write(summary(m_bridge).toUtf8()) < 0 || !file.flush()) {
+        std::fprintf(stderr, "swimscope: Cannot write %s: %s\n", qPrintable(file.fileName()),
+                     qPrintable(file.errorString()));
+    }
+    std::printf("%s\n", qPrintable(m_directory.absolutePath()));
+    std::fflush(stdout);
+    m_window.close();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_screenshot_tour.cpp"

@@ -1,0 +1,143 @@
+#include "gui/app/window/window_appearance.h"
+
+#include <QMainWindow>
+#include <QScreen>
+#include <QSettings>
+#include <algorithm>
+
+#include "gui/app/platform/translator.h"
+#include "gui/app/window/window_layout.h"
+#include "gui/app/window/window_menus.h"
+#include "gui/models/logs/console_model.h"
+#include "gui/pages/nodes/node_table_view.h"
+#include "gui/pages/nodes/nodes_page.h"
+#include "gui/widgets/style/motion_settings.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/zoom.h"
+
+namespace swimscope::gui {
+namespace {
+
+/// Raised whenever docks or columns change so much that a remembered look would not fit.
+constexpr int kLayoutVersion = 1;
+/// Raised whenever the node table gets other columns, or other widths of them.
+constexpr int kColumnsVersion = 4;
+
+const QStringList& themeNames() {
+    static const QStringList names{QStringLiteral("system"), QStringLiteral("light"),
+                                   QStringLiteral("dark")};
+    return names;
+}
+
+const QStringList& languageCodes() {
+    static const QStringList names{QStringLiteral("system"), QStringLiteral("en"),
+                                   QStringLiteral("zh_CN")};
+    return names;
+}
+
+}  // namespace
+
+WindowAppearance::WindowAppearance(const WindowMenus& menus, Translator& translator,
+                                   QMainWindow& window)
+    : QObject(&window), m_translator(translator), m_window(window) {
+    const QSize available = window.screen()->availableGeometry().size();
+    window.setMinimumSize(QSize(760, 480).boundedTo(available));
+    window.resize(QSize(1280, 800).boundedTo(available));
+    connectZoom(menus);
+    connectTheme(menus);
+    connectLanguage(menus);
+    connectMotion(menus);
+}
+
+void WindowAppearance::connectZoom(const WindowMenus& menus) {
+    Zoom& zoom = Zoom::instance();
+    const auto by = [&zoom](int step) {
+        return [&zoom, step] { zoom.setPercent(zoom.percent() + step * Zoom::kStep); };
+    };
+    connect(menus.zoomIn, &QAction::triggered, this, by(1));
+    connect(menus.zoomOut, &QAction::triggered, this, by(-1));
+    connect(menus.zoomReset, &QAction::triggered, this, [&zoom] { zoom.setPercent(100); });
+}
+
+/// A choice is kept when it is made in the menu: one of the command line is for once.
+void WindowAppearance::connectTheme(const WindowMenus& menus) {
+    ThemeNotifier& notifier = ThemeNotifier::instance();
+    for (int i = 0; i < menus.themes.size(); ++i) {
+        connect(menus.themes[i], &QAction::triggered, this, [&notifier, i] {
+            notifier.apply(parseThemeChoice(themeNames()[i]));
+            QSettings().setValue(QStringLiteral("theme"), themeNames()[i]);
+        });
+    }
+    const auto show = [&menus, &notifier] {
+        const QString name = themeChoiceName(notifier.choice());
+        menus.themes[static_cast<int>(themeNames().indexOf(name))]->setChecked(true);
+    };
+    connect(&notifier, &ThemeNotifier::changed, this, show);
+    show();
+}
+
+void WindowAppearance::connectLanguage(const WindowMenus& menus) {
+    for (int i = 0; i < menus.languages.size(); ++i) {
+        connect(menus.languages[i], &QAction::triggered, this, [this, i] {
+            m_translator.setLanguage(languageCodes()[i]);
+            QSettings().setValue(QStringLiteral("language"), languageCodes()[i]);
+        });
+    }
+    const auto language = qMax(qsizetype(0), languageCodes().indexOf(m_translator.language()));
+    menus.languages[static_cast<int>(language)]->setChecked(true);
+}
+
+void WindowAppearance::connectMotion(const WindowMenus& menus) {
+    MotionSettings& motion = MotionSettings::instance();
+    for (int i = 0; i < menus.motions.size(); ++i) {
+        connect(menus.motions[i], &QAction::triggered, this,
+                [&motion, i] { motion.setPreference(static_cast<MotionSettings::Preference>(i)); });
+    }
+    menus.motions[static_cast<int>(motion.preference())]->setChecked(true);
+}
+
+void WindowAppearance::restoreGeometry(const QByteArray& geometry) {
+    m_window.restoreGeometry(geometry);
+    // It may have been on a larger screen.
+    const QRect available = m_window.screen()->availableGeometry();
+    m_window.resize(m_window.size().boundedTo(available.size()));
+    const auto within = [](int at, int first, int last) {
+        return std::clamp(at, first, std::max(first, last));
+    };
+    m_window.move(
+        within(m_window.x(), available.left(), available.right() + 1 - m_window.width()),
+        within(m_window.y(), available.top(), available.bottom() + 1 - m_window.height()));
+}
+
+void WindowAppearance::restore(WindowLayout& layout, NodesPage& nodes, ConsoleModel& console) {
+    const QSettings settings;
+    Zoom::instance().setPercent(settings.value(QStringLiteral("zoom"), 100).toInt());
+    restoreGeometry(settings.value(QStringLiteral("window/geometry")).toByteArray());
+    m_window.restoreState(settings.value(QStringLiteral("window/state")).toByteArray(),
+                          kLayoutVersion);
+    if (settings.value(QStringLiteral("nodes/version")).toInt() == kColumnsVersion) {
+        nodes.table().setColumnStates(settings.value(QStringLiteral("nodes/columns")).toMap());
+    }
+    nodes.setFilterHistory(settings.value(QStringLiteral("nodes/filters")).toStringList());
+    layout.setDetailsEnabled(settings.value(QStringLiteral("window/details"), true).toBool());
+    console.setHistory(settings.value(QStringLiteral("console/history")).toStringList());
+}
+
+void WindowAppearance::save(const WindowLayout& layout, NodesPage& nodes,
+                            const ConsoleModel& console) const {
+    QSettings settings;
+    settings.setValue(QStringLiteral("window/geometry"), m_window.saveGeometry());
+    settings.setValue(QStringLiteral("window/state"), m_window.saveState(kLayoutVersion));
+    settings.setValue(QStringLiteral("nodes/version"), kColumnsVersion);
+    settings.setValue(QStringLiteral("nodes/columns"), nodes.table().columnStates());
+    settings.setValue(QStringLiteral("nodes/filters"), nodes.filterHistory());
+    settings.setValue(QStringLiteral("window/details"), layout.isDetailsEnabled());
+    settings.setValue(QStringLiteral("console/history"), console.history());
+    settings.setValue(QStringLiteral("zoom"), layout.zoom());
+    settings.setValue(QStringLiteral("motion"),
+                      MotionSettings::preferenceName(MotionSettings::instance().preference()));
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_window_appearance.cpp"

@@ -1,0 +1,160 @@
+#include "gui/app/window/window_layout.h"
+
+#include <QDockWidget>
+#include <QMainWindow>
+#include <QMenuBar>
+#include <QShortcut>
+#include <QStackedWidget>
+#include <QStatusBar>
+#include <QToolBar>
+
+#include "gui/app/window/window_menus.h"
+#include "gui/app/window/window_widgets.h"
+#include "gui/lab/lab_page.h"
+#include "gui/pages/frame/console_view.h"
+#include "gui/pages/frame/session_pages.h"
+#include "gui/pages/frame/side_bar.h"
+#include "gui/pages/frame/state_counts.h"
+#include "gui/pages/nodes/selection_summary.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/zoom.h"
+
+namespace swimscope::gui {
+namespace {
+
+/// In pixels at normal zoom; narrower windows drop the details dock and long labels.
+constexpr int kCompactWidth = 1100;
+constexpr int kProjectorZoom = 150;
+
+}  // namespace
+
+WindowLayout::WindowLayout(const WindowWidgets& parts, const WindowMenus& menus,
+                           QMainWindow& window)
+    : QObject(&window),
+      m_parts(parts),
+      m_menus(menus),
+      m_window(window),
+      m_exitProjectorShortcut(new QShortcut(Qt::Key_Escape, &window)) {
+    m_exitProjectorShortcut->setObjectName(QStringLiteral("leaveProjector"));
+    m_exitProjectorShortcut->setEnabled(false);
+    connect(m_exitProjectorShortcut, &QShortcut::activated, this,
+            [this] { setProjectorMode(false); });
+    connectMenus(menus);
+    connectDocks();
+    connect(&Zoom::instance(), &Zoom::changed, this, &WindowLayout::fitToWidth);
+}
+
+void WindowLayout::connectMenus(const WindowMenus& menus) {
+    connect(menus.details, &QAction::triggered, this, &WindowLayout::setDetailsVisible);
+    connect(menus.console, &QAction::triggered, this, &WindowLayout::setConsoleVisible);
+    connect(menus.projector, &QAction::triggered, this, &WindowLayout::setProjectorMode);
+    connect(menus.resetLayout, &QAction::triggered, this, &WindowLayout::reset);
+    connect(menus.fullScreen, &QAction::triggered, &m_window,
+            [this](bool full) { full ? m_window.showFullScreen() : m_window.showNormal(); });
+}
+
+void WindowLayout::connectDocks() {
+    connect(m_parts.detailsDock, &QDockWidget::visibilityChanged, this, [this] {
+        m_menus.details->setChecked(m_parts.detailsDock->isVisible());
+        updateSummary();
+    });
+    connect(m_parts.consoleDock, &QDockWidget::visibilityChanged, this, [this] {
+        m_menus.console->setChecked(m_parts.consoleDock->isVisible());
+        m_parts.pages->setConsoleOpen(m_parts.consoleDock->isVisible());
+    });
+    connect(m_parts.pages, &SessionPages::consoleRequested, this,
+            [this] { setConsoleVisible(true); });
+    connect(&m_parts.pages->summary(), &SelectionSummary::detailsRequested, this,
+            [this] { setDetailsVisible(true); });
+}
+
+void WindowLayout::setSessionVisible(bool visible) {
+    m_sessionVisible = visible;
+    m_parts.centralStack->setCurrentIndex(visible ? 1 : 0);
+    m_parts.bannerBar->setVisible(visible);
+    for (QWidget* bar : {m_parts.toolBar, m_parts.sideToolBar}) {
+        bar->setVisible(visible && !m_zoomBeforeProjector);
+    }
+    updateDocks();
+    Q_EMIT sessionVisibilityChanged();
+}
+
+void WindowLayout::updateDocks() {
+    m_parts.detailsDock->setVisible(m_sessionVisible && shouldShowDetails());
+    updateSummary();
+}
+
+bool WindowLayout::shouldShowDetails() const {
+    const int view = m_parts.pages->view();
+    return m_detailsEnabled && !m_zoomBeforeProjector &&
+           m_window.width() >= scaled(kCompactWidth) &&
+           (view == SideBar::Nodes || view == SideBar::Events);
+}
+
+/// A line about the chosen node, where nothing else on the page says it.
+void WindowLayout::updateSummary() {
+    const int view = m_parts.pages->view();
+    m_parts.pages->summary().setDetailsOpen(
+        m_zoomBeforeProjector || m_parts.detailsDock->isVisible() || view == SideBar::Lab ||
+        (view >= SideBar::MemberViews && view <= SideBar::Findings));
+}
+
+void WindowLayout::fitToWidth() {
+    const bool compact = m_window.width() < scaled(kCompactWidth);
+    if (m_parts.sideBar->isCompact() == compact) {
+        return;
+    }
+    m_parts.sideBar->setCompact(compact);
+    m_parts.counts->setCompact(compact);
+    updateDocks();
+}
+
+void WindowLayout::setConsoleVisible(bool visible) {
+    m_parts.consoleDock->setVisible(visible);
+    if (visible) {
+        m_parts.console->focusInput();
+    }
+}
+
+void WindowLayout::setDetailsVisible(bool visible) {
+    m_detailsEnabled = visible;
+    m_parts.detailsDock->setVisible(visible);
+}
+
+void WindowLayout::reset() {
+    m_parts.detailsDock->setFloating(false);
+    m_parts.consoleDock->setFloating(false);
+    m_window.addDockWidget(Qt::RightDockWidgetArea, m_parts.detailsDock);
+    m_window.addDockWidget(Qt::BottomDockWidgetArea, m_parts.consoleDock);
+    setDetailsVisible(m_sessionVisible);
+    setConsoleVisible(false);
+}
+
+int WindowLayout::zoom() const {
+    return m_zoomBeforeProjector.value_or(Zoom::instance().percent());
+}
+
+void WindowLayout::setProjectorMode(bool on) {
+    if (on == m_zoomBeforeProjector.has_value()) {
+        return;
+    }
+    const int before = zoom();
+    m_zoomBeforeProjector = on ? std::optional(before) : std::nullopt;
+    Zoom::instance().setPercent(on ? kProjectorZoom : before);
+    ThemeNotifier::instance().setHighContrast(on);
+    m_window.menuBar()->setVisible(!on);
+    m_window.statusBar()->setVisible(!on);
+    m_parts.pages->setFooterHidden(on);
+    if (m_parts.lab != nullptr) {
+        m_parts.lab->setPresentationMode(on);
+    }
+    m_menus.projector->setChecked(on);
+    m_exitProjectorShortcut->setEnabled(on);
+    setSessionVisible(m_sessionVisible);
+    m_menus.fullScreen->setChecked(on);
+    on ? m_window.showFullScreen() : m_window.showNormal();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_window_layout.cpp"

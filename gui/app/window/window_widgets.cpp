@@ -1,0 +1,193 @@
+#include "gui/app/window/window_widgets.h"
+
+#include <QDockWidget>
+#include <QHBoxLayout>
+#include <QMainWindow>
+#include <QMenu>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QStackedWidget>
+#include <QStatusBar>
+#include <QToolBar>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include "gui/app/window/cluster_menus.h"
+#include "gui/app/window/window_menus.h"
+#include "gui/bridge/session_bridge.h"
+#include "gui/lab/lab_page.h"
+#include "gui/pages/connect/welcome_page.h"
+#include "gui/pages/frame/connection_banner.h"
+#include "gui/pages/frame/console_view.h"
+#include "gui/pages/frame/headline_bar.h"
+#include "gui/pages/frame/session_pages.h"
+#include "gui/pages/frame/side_bar.h"
+#include "gui/pages/frame/state_counts.h"
+#include "gui/pages/frame/status_line.h"
+#include "gui/pages/nodes/node_details_view.h"
+#include "gui/widgets/dock_title_bar.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kToolBarHeight = 44;
+
+QToolBar* makeBar(QMainWindow& window, Qt::ToolBarArea area, const QString& objectName) {
+    auto* bar = new QToolBar(&window);
+    bar->setObjectName(objectName);
+    bar->setMovable(false);
+    bar->setFloatable(false);
+    bar->setContextMenuPolicy(Qt::PreventContextMenu);
+    bar->layout()->setContentsMargins(0, 0, 0, 0);
+    bar->layout()->setSpacing(0);
+    window.addToolBar(area, bar);
+    return bar;
+}
+
+QToolButton* makeToolButton(QWidget* parent, QAction* action, Qt::ToolButtonStyle style) {
+    auto* button = new QToolButton(parent);
+    button->setObjectName(action->objectName() + QStringLiteral("Button"));
+    button->setProperty("kind", QStringLiteral("tool"));
+    button->setDefaultAction(action);
+    button->setToolButtonStyle(style);
+    button->setIconSize(style == Qt::ToolButtonIconOnly ? QSize(16, 16) : QSize(20, 16));
+    button->setFocusPolicy(Qt::TabFocus);
+    const auto name = [button, action] {
+        button->setAccessibleName(action->iconText());
+        button->setAccessibleDescription(action->statusTip());
+    };
+    QObject::connect(action, &QAction::changed, button, name);
+    name();
+    return button;
+}
+
+QDockWidget* makeDock(QMainWindow& window, Qt::DockWidgetArea area, const QString& objectName) {
+    auto* dock = new QDockWidget(&window);
+    dock->setObjectName(objectName);
+    window.addDockWidget(area, dock);
+    return dock;
+}
+
+}  // namespace
+
+WindowWidgets::WindowWidgets(QMainWindow& window, SessionBridge& bridge, const WindowMenus& menus,
+                             ConnectionController& connections) {
+    makeToolRow(window, bridge, menus, connections);
+    makeBars(window, bridge);
+    makeCentralWidget(window, bridge);
+    makeDocks(window, bridge);
+    retranslate();
+}
+
+void WindowWidgets::makeToolRow(QMainWindow& window, SessionBridge& bridge,
+                                const WindowMenus& menus, ConnectionController& connections) {
+    toolBar = makeBar(window, Qt::TopToolBarArea, QStringLiteral("mainToolBar"));
+    auto* row = new QFrame(toolBar);
+    row->setObjectName(QStringLiteral("toolRow"));
+    setScaledHeight(*row, kToolBarHeight);
+    row->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    cluster = makeButton(row, QStringLiteral("clusterButton"));
+    cluster->setFont(typeFont(TypeRole::Heading));
+    cluster->setIconSize({18, 10});
+    counts = new StateCounts(bridge.nodes(), row);
+    QToolButton* connectTo = makeToolButton(row, menus.connectTo, Qt::ToolButtonTextBesideIcon);
+    auto* saved = new QMenu(connectTo);
+    saved->setObjectName(QStringLiteral("savedMenu"));
+    saved->setToolTipsVisible(true);
+    setupSavedMenu(*saved, connections);
+    connectTo->setMenu(saved);
+    connectTo->setPopupMode(QToolButton::MenuButtonPopup);
+    auto* layout = new QHBoxLayout(row);
+    layout->setContentsMargins(12, 0, 12, 0);
+    layout->setSpacing(6);
+    layout->addWidget(cluster);
+    layout->addWidget(connectTo);
+    layout->addWidget(makeToolButton(row, menus.disconnect, Qt::ToolButtonTextBesideIcon));
+    layout->addStretch(1);
+    layout->addWidget(counts);
+    layout->addWidget(makeToolButton(row, menus.find, Qt::ToolButtonIconOnly));
+    layout->addWidget(makeToolButton(row, menus.details, Qt::ToolButtonIconOnly));
+    toolBar->addWidget(row);
+}
+
+void WindowWidgets::makeBars(QMainWindow& window, SessionBridge& bridge) {
+    window.addToolBarBreak(Qt::TopToolBarArea);
+    bannerBar = makeBar(window, Qt::TopToolBarArea, QStringLiteral("stripBar"));
+    banner = new ConnectionBanner(bridge.status(), bannerBar);
+    banner->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    auto* container = new QWidget(bannerBar);
+    container->setObjectName(QStringLiteral("contactBars"));
+    container->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    headline = new HeadlineBar(bridge.findings(), container);
+    auto* column = makeColumn(container);
+    column->addWidget(banner);
+    column->addWidget(headline);
+    bannerBar->addWidget(container);
+    sideToolBar = makeBar(window, Qt::LeftToolBarArea, QStringLiteral("railBar"));
+    sideBar = new SideBar(sideToolBar);
+    sideBar->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Expanding);
+    sideToolBar->addWidget(sideBar);
+    status = new StatusLine(bridge.status(), bridge.nodes(), &window);
+    QStatusBar& statusBar = *window.statusBar();
+    statusBar.setObjectName(QStringLiteral("statusBar"));
+    statusBar.setSizeGripEnabled(false);
+    statusBar.setContentsMargins(0, 0, 0, 0);
+    statusBar.addWidget(status, 1);
+}
+
+void WindowWidgets::makeCentralWidget(QMainWindow& window, SessionBridge& bridge) {
+    centralStack = new QStackedWidget(&window);
+    centralStack->setObjectName(QStringLiteral("middle"));
+    welcome = new WelcomePage(centralStack);
+    pages =
+        new SessionPages({bridge.nodes(), bridge.memberViews(), bridge.connectivity(),
+                          bridge.findings(), bridge.events(), bridge.messages(), bridge.status()},
+                         centralStack);
+    const auto makeLab = [this, &bridge] {
+        lab = new LabPage(bridge.lab(), &pages->views());
+        pages->addView(lab);
+        setTabOrderFromLayout(*centralStack);
+    };
+    QObject::connect(&bridge, &SessionBridge::labStarting, pages, makeLab,
+                     Qt::SingleShotConnection);
+    // An open console leaves it less than it needs.
+    centralStack->addWidget(makeScrollArea(centralStack, QStringLiteral("welcomeScroll"), welcome));
+    centralStack->addWidget(pages);
+    setTabOrderFromLayout(*centralStack);
+    window.setCentralWidget(centralStack);
+}
+
+void WindowWidgets::makeDocks(QMainWindow& window, SessionBridge& bridge) {
+    window.setCorner(Qt::BottomRightCorner, Qt::RightDockWidgetArea);
+    window.setDockOptions(QMainWindow::AllowTabbedDocks | QMainWindow::AllowNestedDocks);
+    detailsDock = makeDock(window, Qt::RightDockWidgetArea, QStringLiteral("detailsDock"));
+    detailsDock->setAllowedAreas(Qt::LeftDockWidgetArea | Qt::RightDockWidgetArea);
+    details = new NodeDetailsView(bridge.nodes(), detailsDock);
+    details->setMinimumWidth(300);
+    detailsDock->setWidget(details);
+    new DockTitleBar(detailsDock);
+    consoleDock = makeDock(window, Qt::BottomDockWidgetArea, QStringLiteral("consoleDock"));
+    console = new ConsoleView(bridge.console(), consoleDock);
+    console->setMinimumHeight(120);
+    consoleDock->setWidget(console);
+    new DockTitleBar(consoleDock);
+    consoleDock->hide();
+    window.resizeDocks({detailsDock}, {332}, Qt::Horizontal);
+    window.resizeDocks({consoleDock}, {220}, Qt::Vertical);
+}
+
+void WindowWidgets::retranslate() {
+    const auto name = [](QWidget& dock, const QString& title) {
+        dock.setWindowTitle(title);
+        dock.setAccessibleName(title);
+    };
+    name(*detailsDock, tr("Node details"));
+    name(*consoleDock, tr("Console"));
+    toolBar->setAccessibleName(tr("Tool bar"));
+    bannerBar->setAccessibleName(tr("Contact with the cluster"));
+    sideToolBar->setAccessibleName(tr("Views"));
+}
+
+}  // namespace swimscope::gui

@@ -1,0 +1,38 @@
+#include "gui/bridge/event_feed.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+#include <variant>
+
+namespace swimscope::gui {
+
+void EventFeed::fill(session::Session& session) {
+    if (!session.take(m_batch)) {
+        return;
+    }
+    events::expandBulkJoins(m_batch.records);
+    m_ended = m_ended ||
+              std::any_of(m_batch.records.begin(), m_batch.records.end(),
+                          [](const events::EventRecord& record) {
+                              return record.observer == 0 &&
+                                     std::holds_alternative<events::SessionEnded>(record.event);
+                          });
+    if (isEmpty()) {
+        m_next = 0;
+        std::swap(m_records, m_batch.records);
+    } else {
+        m_records.insert(m_records.end(), std::make_move_iterator(m_batch.records.begin()),
+                         std::make_move_iterator(m_batch.records.end()));
+    }
+}
+
+std::vector<events::EventRecord> EventFeed::takeSlice() {
+    const auto first = m_records.begin() + static_cast<std::ptrdiff_t>(m_next);
+    const std::size_t count = std::min(kSliceSize, m_records.size() - m_next);
+    m_next += count;
+    return {std::make_move_iterator(first),
+            std::make_move_iterator(first + static_cast<std::ptrdiff_t>(count))};
+}
+
+}  // namespace swimscope::gui

@@ -1,0 +1,211 @@
+#include "gui/lab/panels/decision_list.h"
+
+#include <QClipboard>
+#include <QEvent>
+#include <QFrame>
+#include <QGuiApplication>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QScrollArea>
+#include <QToolButton>
+#include <QVBoxLayout>
+#include <algorithm>
+
+#include "gui/lab/panels/refresh_throttle.h"
+#include "gui/lab/panels/rule_glyph.h"
+#include "gui/lab/timeline/time_text.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+constexpr int kDecisionHeaderHeight = 32;
+
+QLabel* makeWrappingLabel(QWidget* parent, const QString& name, TypeRole role) {
+    QLabel* label = makeLabel(parent, name, role);
+    label->setWordWrap(true);
+    label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    label->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Minimum);
+    return label;
+}
+
+}  // namespace
+
+DecisionList::DecisionList(LabModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
+    setObjectName(QStringLiteral("whyList"));
+    auto* column = makeColumn(this);
+    column->addWidget(makeHeader());
+    column->addWidget(makeStepList(), 1);
+    m_throttle = new RefreshThrottle(
+        model, [this] { refresh(); }, this);
+    onLanguageChange(*this, [this] { retranslate(); });
+}
+
+QWidget* DecisionList::makeHeader() {
+    QFrame* head = makePanel(this, QStringLiteral("whyHead"), "dockTitle");
+    setScaledHeight(*head, kDecisionHeaderHeight);
+    auto* mark = new QLabel(head);
+    const auto draw = [mark] { mark->setPixmap(icon(QStringLiteral("findings")).pixmap(16, 16)); };
+    draw();
+    connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, mark, draw);
+    m_title = makeLabel(head, QStringLiteral("whyTitle"), TypeRole::Heading);
+    m_timeLabel = makeLabel(head, QStringLiteral("whyWhen"), TypeRole::Small, "secondary");
+    m_copy = makeIconButton(head, QStringLiteral("whyCopy"), QStringLiteral("copy"));
+    auto* row = new QHBoxLayout(head);
+    row->setContentsMargins(12, 0, 8, 0);
+    row->setSpacing(8);
+    row->addWidget(mark);
+    row->addWidget(m_title);
+    row->addStretch(1);
+    row->addWidget(m_timeLabel);
+    row->addWidget(m_copy);
+    connect(m_copy, &QToolButton::clicked, this, &DecisionList::copyToClipboard);
+    return head;
+}
+
+QWidget* DecisionList::makeStepList() {
+    QScrollArea* area = makeScrollArea(this, QStringLiteral("whyScroll"));
+    enableKeyboardScrolling(*area);
+    area->setMinimumHeight(scaled(60));
+    m_scroll = area;
+    auto* body = makePanel(area, QStringLiteral("whyBody"), "surface");
+    auto* column = new QVBoxLayout(body);
+    column->setContentsMargins(12, 12, 12, 12);
+    column->setSpacing(8);
+    m_headline = makeWrappingLabel(body, QStringLiteral("whyHeadline"), TypeRole::Title);
+    column->addWidget(m_headline);
+    column->addSpacing(2);
+    for (int row = 0; row < kRows; ++row) {
+        m_rows.append(makeRow(row));
+        m_rows.last().line->setParent(body);
+        column->addWidget(m_rows.last().line);
+    }
+    column->addStretch(1);
+    area->setWidget(body);
+    return area;
+}
+
+DecisionList::Row DecisionList::makeRow(int row) {
+    auto* line = new QWidget(this);
+    Row result{line, makeLabel(line, QStringLiteral("whyTime%1").arg(row), TypeRole::Small, "hint"),
+               new RuleGlyph(line),
+               makeWrappingLabel(line, QStringLiteral("whyStep%1").arg(row), TypeRole::Body)};
+    result.time->setFixedWidth(std::max(
+        scaled(66), result.time->fontMetrics().horizontalAdvance(QStringLiteral("0,000.000"))));
+    auto* columns = new QHBoxLayout(line);
+    columns->setContentsMargins(0, 0, 0, 0);
+    columns->setSpacing(6);
+    columns->addWidget(result.time, 0, Qt::AlignTop);
+    columns->addWidget(result.glyph, 0, Qt::AlignTop);
+    columns->addWidget(result.description, 1, Qt::AlignTop);
+    return result;
+}
+
+bool DecisionList::matchesSelection(const sim::LabDecision& step) const {
+    const sim::HostId current = m_model.current();
+    return current == sim::kNoHost || step.observer == current ||
+           std::find(step.subjects.begin(), step.subjects.end(), current) != step.subjects.end();
+}
+
+std::vector<const sim::LabDecision*> DecisionList::recentSteps() const {
+    std::vector<const sim::LabDecision*> found;
+    const auto& decisions = m_model.frame().decisions;
+    if (decisions == nullptr) {
+        return found;
+    }
+    for (auto step = decisions->rbegin(); step != decisions->rend() && found.size() <= kRows;
+         ++step) {
+        if (matchesSelection(*step)) {
+            found.push_back(&*step);
+        }
+    }
+    return found;
+}
+
+QString DecisionList::placeholderText() const {
+    const QString current = m_model.nodeName(m_model.current());
+    const QString viewpoint = m_model.nodeName(m_model.frame().viewpoint);
+    if (!m_model.hasNodes()) {
+        return {};
+    }
+    if (current.isEmpty()) {
+        return tr("Nothing has been decided yet.");
+    }
+    if (viewpoint.isEmpty() || viewpoint == current) {
+        return tr("Nothing has been decided about %1 lately.").arg(current);
+    }
+    return tr("%1 has decided nothing about %2 lately.").arg(viewpoint, current);
+}
+
+void DecisionList::showHeadline(const sim::LabDecision* newest) {
+    const QString description =
+        newest == nullptr ? placeholderText() : engineText(newest->explanation.text);
+    m_headline->setText(description);
+    m_timeLabel->setText(newest == nullptr ? QString()
+                                           : tr("%1, %2").arg(TimeText::formatTime(newest->at),
+                                                              m_model.nodeName(newest->observer)));
+    m_copy->setEnabled(newest != nullptr);
+    m_copy->setToolTip(newest != nullptr ? m_copy->accessibleName()
+                                         : tr("There is nothing to copy yet"));
+}
+
+void DecisionList::refresh() {
+    const auto found = recentSteps();
+    const sim::LabDecision* newest = found.empty() ? nullptr : found.front();
+    showHeadline(newest);
+    m_text = newest == nullptr
+                 ? QString()
+                 : TimeText::formatTime(newest->at) + QLatin1Char('\t') + m_headline->text();
+    for (int row = 0; row < kRows; ++row) {
+        const Row& entry = m_rows[row];
+        const auto at = static_cast<std::size_t>(row) + 1;
+        entry.line->setVisible(at < found.size());
+        if (at >= found.size()) {
+            continue;
+        }
+        const sim::LabDecision& step = *found[at];
+        const QString description = engineText(step.explanation.text);
+        entry.time->setText(TimeText::formatTimeValue(step.at));
+        entry.glyph->setRule(step.explanation.rule);
+        if (entry.description->text() != description) {
+            entry.description->setText(description);
+        }
+        m_text +=
+            QLatin1Char('\n') + TimeText::formatTime(step.at) + QLatin1Char('\t') + description;
+    }
+}
+
+QString DecisionList::text() const {
+    return m_text;
+}
+
+void DecisionList::copyToClipboard() const {
+    QGuiApplication::clipboard()->setText(m_text);
+}
+
+void DecisionList::enterEvent(QEnterEvent* event) {
+    QWidget::enterEvent(event);
+    m_throttle->setSuspended(true);
+}
+
+void DecisionList::leaveEvent(QEvent* event) {
+    QWidget::leaveEvent(event);
+    m_throttle->setSuspended(false);
+}
+
+void DecisionList::retranslate() {
+    setAccessibleName(tr("Why"));
+    m_title->setText(tr("Why"));
+    m_scroll->setAccessibleName(tr("What was decided, and why"));
+    m_copy->setAccessibleName(tr("Copy these sentences"));
+    refresh();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_decision_list.cpp"

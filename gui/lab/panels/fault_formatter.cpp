@@ -1,0 +1,310 @@
+#include "gui/lab/panels/fault_formatter.h"
+
+#include <QLocale>
+#include <QStringList>
+#include <map>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/lab/lab_model.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+constexpr int kMaxNames = 3;
+
+QString formatPercent(double value) {
+    return QLocale().toString(value * 100, 'g', 3);
+}
+
+/// "12 | 8", the largest side first.
+QString formatGroupSizes(const std::vector<std::uint32_t>& sides) {
+    std::map<std::uint32_t, int> counts;
+    for (const std::uint32_t side : sides) {
+        ++counts[side];
+    }
+    QList<int> sizes;
+    for (const auto& [side, count] : counts) {
+        sizes << count;
+    }
+    std::sort(sizes.rbegin(), sizes.rend());
+    QStringList parts;
+    for (const int size : sizes) {
+        parts << QLocale().toString(size);
+    }
+    return parts.join(QStringLiteral(" | "));
+}
+
+sim::Link initialLink(const LabModel& model) {
+    const auto& script = model.frame().script;
+    return script == nullptr ? sim::Link{} : script->cluster.link;
+}
+
+/// Says one fault.
+class FaultTextVisitor {
+    Q_DECLARE_TR_FUNCTIONS(FaultFormatter)
+
+public:
+    explicit FaultTextVisitor(const LabModel& model) : m_model(model) {}
+
+    QString operator()(const sim::Kill& fault) const {
+        return tr("%1 is killed").arg(name(fault.host));
+    }
+    QString operator()(const sim::Pause& fault) const {
+        return tr("%1 is paused").arg(name(fault.host));
+    }
+    QString operator()(const sim::Resume& fault) const {
+        return tr("%1 is resumed").arg(name(fault.host));
+    }
+    QString operator()(const sim::Restart& fault) const {
+        return fault.newAddress ? tr("%1 is restarted at a new address").arg(name(fault.host))
+                                : tr("%1 is restarted").arg(name(fault.host));
+    }
+    QString operator()(const sim::LeaveGracefully& fault) const {
+        return tr("%1 is told to leave").arg(name(fault.host));
+    }
+    QString operator()(const sim::Block& fault) const {
+        if (fault.rejectLocally) {
+            return withLocation(fault.links,
+                                fault.enabled ? tr("nothing may be sent") : tr("all may be sent"));
+        }
+        const bool datagrams = fault.transport == sim::Transport::Datagram;
+        return withLocation(
+            fault.links, fault.enabled ? (datagrams ? tr("UDP is blocked") : tr("TCP is blocked"))
+                                       : (datagrams ? tr("UDP passes") : tr("TCP passes")));
+    }
+    QString operator()(const sim::Disable& fault) const {
+        switch (fault.part) {
+            case sim::Disable::Part::Streams:
+                return tr("%1 has no file handles left").arg(name(fault.host));
+            case sim::Disable::Part::Gossip:
+                return tr("the gossip of %1 is stuck").arg(name(fault.host));
+            case sim::Disable::Part::None:
+                break;
+        }
+        return tr("%1 works again").arg(name(fault.host));
+    }
+    QString operator()(const sim::Slow& fault) const {
+        const bool slow =
+            fault.delay.low() > base::Duration{} || fault.delay.high() > base::Duration{};
+        return slow ? tr("%1 is slowed").arg(name(fault.host))
+                    : tr("%1 is at full speed again").arg(name(fault.host));
+    }
+    QString operator()(const sim::Stutter& fault) const {
+        return fault.blocked > base::Duration{} ? tr("%1 stutters").arg(name(fault.host))
+                                                : tr("%1 stutters no more").arg(name(fault.host));
+    }
+    QString operator()(const sim::Cut& fault) const {
+        return (fault.oneWay ? tr("nothing passes from %1 to %2") : tr("%1 and %2 are cut apart"))
+            .arg(name(fault.from), name(fault.to));
+    }
+    QString operator()(const sim::RestoreLink& fault) const {
+        return tr("the cut between %1 and %2 is mended").arg(name(fault.from), name(fault.to));
+    }
+    QString operator()(const sim::Partition& fault) const {
+        return fault.groups.empty() ? tr("the partition ends") : tr("a partition");
+    }
+    QString operator()(const sim::Heal&) const { return tr("everything is healed"); }
+    QString operator()(const sim::SetLoss& fault) const {
+        return withLocation(fault.links, fault.probability > 0
+                                             ? tr("%1 % loss").arg(formatPercent(fault.probability))
+                                             : tr("no loss"));
+    }
+    QString operator()(const sim::SetLatency& fault) const {
+        return withLocation(fault.links, tr("another latency"));
+    }
+    QString operator()(const sim::SetDuplicate& fault) const {
+        return withLocation(fault.links,
+                            fault.probability > 0
+                                ? tr("%1 % duplicates").arg(formatPercent(fault.probability))
+                                : tr("no duplicates"));
+    }
+    QString operator()(const sim::SetReorder& fault) const {
+        return withLocation(fault.links,
+                            fault.probability > 0
+                                ? tr("%1 % reordered").arg(formatPercent(fault.probability))
+                                : tr("nothing reordered"));
+    }
+    QString operator()(const sim::AddHost& fault) const {
+        const QString name = TextFormat::text(fault.name);
+        return name.isEmpty() ? tr("a node is added") : tr("%1 is added").arg(name);
+    }
+    QString operator()(const sim::JoinHosts& fault) const {
+        return tr("%1 joins others").arg(name(fault.host));
+    }
+    QString operator()(const sim::BroadcastText& fault) const {
+        return tr("%1 tells all: %2")
+            .arg(name(fault.host), TextFormat::preview(fault.bytes, kMaxPreviewLength));
+    }
+    QString operator()(const sim::SendText& fault) const {
+        return tr("%1 sends %2 a message").arg(name(fault.host), name(fault.to));
+    }
+    QString operator()(const sim::SetMeta& fault) const {
+        return tr("%1 changes its metadata").arg(name(fault.host));
+    }
+    QString operator()(const sim::RotateKey& fault) const {
+        switch (fault.step) {
+            case sim::RotateKey::Step::Add:
+                return tr("%1 learns a key").arg(name(fault.host));
+            case sim::RotateKey::Step::Use:
+                return tr("%1 writes with another key").arg(name(fault.host));
+            case sim::RotateKey::Step::Remove:
+                break;
+        }
+        return tr("%1 forgets a key").arg(name(fault.host));
+    }
+
+private:
+    static constexpr int kMaxPreviewLength = 40;
+
+    /// A node of the future has no name yet.
+    QString name(sim::HostId host) const {
+        const QString name = m_model.nodeName(host);
+        return name.isEmpty() ? tr("node %1").arg(host) : name;
+    }
+    QString withLocation(const sim::LinkSelector& where, const QString& text) const {
+        if (where.from == sim::kNoHost) {
+            return tr("everywhere: %1").arg(text);
+        }
+        return where.to == sim::kNoHost
+                   ? tr("at %1: %2").arg(name(where.from), text)
+                   : tr("between %1 and %2: %3").arg(name(where.from), name(where.to), text);
+    }
+
+    const LabModel& m_model;
+};
+
+}  // namespace
+
+QString FaultFormatter::formatFault(const LabModel& model, const sim::Fault& fault) {
+    return std::visit(FaultTextVisitor(model), fault);
+}
+
+QString FaultFormatter::formatAction(const LabModel& model, const sim::LabAction& action) {
+    if (const auto* delay = std::get_if<sim::DelayMessage>(&action)) {
+        return tr("a message is held back for %1 ms")
+            .arg(QLocale().toString(base::toMilliseconds(delay->delay), 'f', 0));
+    }
+    const auto* done = std::get_if<sim::Fault>(&action);
+    return done != nullptr ? formatFault(model, *done) : tr("a message is dropped");
+}
+
+QString FaultFormatter::formatActionsAt(const LabModel& model, base::Instant at) {
+    const sim::LabFrame& frame = model.frame();
+    QStringList done;
+    if (frame.branches != nullptr && frame.branch > 0 && frame.branch <= frame.branches->size()) {
+        for (const sim::RecordedAction& placed : (*frame.branches)[frame.branch - 1].actions) {
+            if (placed.position.at == at) {
+                done << formatAction(model, placed.action);
+            }
+        }
+    }
+    if (frame.script != nullptr) {
+        for (const sim::ScriptEntry& entry : frame.script->entries) {
+            const auto* played = std::get_if<sim::Fault>(&entry.content);
+            if (played != nullptr && entry.at == at) {
+                done << formatFault(model, *played);
+            }
+        }
+    }
+    if (done.size() > kMaxNames) {
+        const auto more = static_cast<int>(done.size()) - kMaxNames;
+        done.resize(kMaxNames);
+        done << tr("and %n more", nullptr, more);
+    }
+    return done.join(tr("; "));
+}
+
+QString FaultFormatter::formatLatency(const sim::Latency& latency) {
+    const auto text = [](base::Duration duration) {
+        return QLocale().toString(base::toMilliseconds(duration), 'g', 4);
+    };
+    if (latency.shape() == sim::Latency::Shape::Uniform) {
+        return tr("latency %1 to %2 ms").arg(text(latency.low()), text(latency.high()));
+    }
+    return tr("latency %1 ms").arg(text(latency.low()));
+}
+
+QString FaultFormatter::formatLinkChanges(const sim::Link& link, const sim::Link& before) {
+    QStringList parts;
+    if (link.loss != before.loss) {
+        parts << (link.loss > 0 ? tr("%1 % loss").arg(formatPercent(link.loss)) : tr("no loss"));
+    }
+    if (!(link.latency == before.latency)) {
+        parts << formatLatency(link.latency);
+    }
+    if (link.duplicate != before.duplicate) {
+        parts << (link.duplicate > 0 ? tr("%1 % duplicates").arg(formatPercent(link.duplicate))
+                                     : tr("no duplicates"));
+    }
+    if (link.reorder != before.reorder) {
+        parts << (link.reorder > 0 ? tr("%1 % reordered").arg(formatPercent(link.reorder))
+                                   : tr("nothing reordered"));
+    }
+    return TextFormat::list(parts);
+}
+
+QStringList FaultFormatter::activeFaults(const LabModel& model) {
+    const sim::LabLinks& links = *model.frame().links;
+    QStringList lines;
+    if (!links.groups.empty()) {
+        lines << tr("partition: %1").arg(formatGroupSizes(links.groups));
+    }
+    if (links.defaultLink) {
+        const QString parts = formatLinkChanges(*links.defaultLink, initialLink(model));
+        if (!parts.isEmpty()) {
+            lines << tr("everywhere: %1").arg(parts);
+        }
+    }
+    if (links.cutCount > 0) {
+        lines << tr("%n link(s) cut", nullptr, static_cast<int>(links.cutCount));
+    }
+    const auto modified = static_cast<int>(links.hostLinks.size() + links.pairLinks.size());
+    if (modified > 0) {
+        lines << tr("%n link(s) or node(s) with other links", nullptr, modified);
+    }
+    return lines;
+}
+
+QString FaultFormatter::activeFaultsFor(const LabModel& model, sim::HostId host) {
+    const sim::LabLinks& links = *model.frame().links;
+    QStringList cutPeers;
+    QStringList parts;
+    int more = 0;
+    for (const sim::LabLinks::Cut& cut : links.cuts) {
+        if (cut.from != host && cut.to != host) {
+            continue;
+        }
+        const QString other = model.nodeName(cut.from == host ? cut.to : cut.from);
+        if (cutPeers.size() + parts.size() >= kMaxNames) {
+            ++more;
+        } else if (!cut.oneWay) {
+            cutPeers << other;
+        } else {
+            parts << (cut.from == host ? tr("%1 hears nothing of it").arg(other)
+                                       : tr("it hears nothing of %1").arg(other));
+        }
+    }
+    if (!cutPeers.isEmpty()) {
+        parts.prepend(tr("cut from %1").arg(TextFormat::list(cutPeers)));
+    }
+    if (more > 0) {
+        parts << tr("and %n more", nullptr, more);
+    }
+    const sim::Link defaultLink = links.defaultLink.value_or(initialLink(model));
+    if (const sim::Link* hostLink = links.findHostLink(host)) {
+        parts << formatLinkChanges(*hostLink, defaultLink);
+    }
+    for (const auto& [pair, link] : links.pairLinks) {
+        // Both directions are set together.
+        if (pair.first == host) {
+            parts << tr("to %1: %2")
+                         .arg(model.nodeName(pair.second),
+                              FaultFormatter::formatLinkChanges(link, defaultLink));
+        }
+    }
+    parts.removeAll(QString());
+    return parts.join(tr("; "));
+}
+
+}  // namespace swimscope::gui

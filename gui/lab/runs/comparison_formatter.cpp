@@ -1,0 +1,340 @@
+#include "gui/lab/runs/comparison_formatter.h"
+
+#include <QLocale>
+#include <QRegularExpression>
+#include <algorithm>
+#include <cmath>
+#include <optional>
+
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+using sim::ComparisonSide;
+using sim::CurvePoint;
+
+double secondsAt(base::Instant instant) {
+    return base::toSeconds(instant.time_since_epoch());
+}
+
+/// A count since the start.
+std::vector<RunChart::Point> countPoints(const ComparisonSide& side,
+                                         std::uint64_t CurvePoint::*count) {
+    std::vector<RunChart::Point> points;
+    for (const CurvePoint& point : *side.curve) {
+        const auto value = static_cast<double>(point.*count);
+        points.push_back({secondsAt(point.at), value, value});
+    }
+    const auto value = static_cast<double>(side.now.*count);
+    points.push_back({secondsAt(side.now.at), value, value});
+    return points;
+}
+
+/// A count per node and second, over the last second before each point.
+std::vector<RunChart::Point> ratePoints(const ComparisonSide& side,
+                                        std::uint64_t CurvePoint::*count) {
+    constexpr double kWindow = 1;
+    std::vector<RunChart::Point> points;
+    sim::Curve all = *side.curve;
+    all.push_back(side.now);
+    std::size_t from = 0;
+    for (std::size_t i = 1; i < all.size(); ++i) {
+        while (from + 1 < i && secondsAt(all[i].at) - secondsAt(all[from + 1].at) >= kWindow) {
+            ++from;
+        }
+        const double nodeSeconds = all[i].nodeSeconds - all[from].nodeSeconds;
+        if (nodeSeconds > 0 && secondsAt(all[i].at) - secondsAt(all[from].at) >= kWindow / 2) {
+            const double rate = static_cast<double>(all[i].*count - all[from].*count) / nodeSeconds;
+            points.push_back({secondsAt(all[i].at), rate, rate});
+        }
+    }
+    return points;
+}
+
+std::vector<RunChart::Point> healthPoints(const ComparisonSide& side) {
+    std::vector<RunChart::Point> points;
+    for (const CurvePoint& point : *side.curve) {
+        points.push_back({secondsAt(point.at), point.healthLow, point.healthHigh});
+    }
+    points.push_back({secondsAt(side.now.at), side.now.healthHigh, side.now.healthHigh});
+    return points;
+}
+
+double ratePerNodeSecond(const ComparisonSide& side, std::uint64_t CurvePoint::*count) {
+    return side.now.nodeSeconds > 0 ? static_cast<double>(side.now.*count) / side.now.nodeSeconds
+                                    : 0;
+}
+
+using DetectionTimeField = std::optional<base::Duration> sim::KillDetection::*;
+
+/// The mean over all kills that have been found out so far; `all`: that everybody knows of.
+std::optional<double> meanTime(const ComparisonSide& side, DetectionTimeField found,
+                               bool all = false) {
+    double sum = 0;
+    int count = 0;
+    for (const sim::KillDetection& item : side.detections) {
+        if (item.*found && (!all || item.detectedBy >= item.peerCount)) {
+            sum += base::toSeconds(*(item.*found));
+            ++count;
+        }
+    }
+    return count == 0 ? std::nullopt : std::optional(sum / count);
+}
+
+QString formatDecimal(double value) {
+    return QLocale().toString(value, 'f', value < 10 ? 2 : 1);
+}
+
+}  // namespace
+
+std::vector<ComparisonFormatter::Preset> ComparisonFormatter::presets() {
+    const auto item = [](const char* name, const char* value) {
+        return OptionOverrides{{QLatin1String(name), QLatin1String(value)}};
+    };
+    return {
+        {tr("No Lifeguard"),
+         {{"awarenessMaxMultiplier", "1"},
+          {"suspicionMaxTimeoutMult", "1"},
+          {"buddySystem", "no"}}},
+        {tr("Lifeguard without the buddy system"), item("buddySystem", "no")},
+        {tr("Gossip to 1 node at a time"), item("gossipNodes", "1")},
+        {tr("Gossip to 3 nodes at a time"), item("gossipNodes", "3")},
+        {tr("Gossip to 5 nodes at a time"), item("gossipNodes", "5")},
+        {tr("Suspicion multiplier 2"), item("suspicionMult", "2")},
+        {tr("Suspicion multiplier 4"), item("suspicionMult", "4")},
+        {tr("Suspicion multiplier 6"), item("suspicionMult", "6")},
+        {tr("WAN timing"), item("timing", "wan")},
+        {tr("Timing of a local machine"), item("timing", "local")},
+    };
+}
+
+QString ComparisonFormatter::formatOverrides(const OptionOverrides& options) {
+    for (const Preset& preset : presets()) {
+        if (preset.options == options) {
+            return preset.name;
+        }
+    }
+    QStringList parts;
+    for (auto it = options.begin(); it != options.end(); ++it) {
+        parts << it.key() + QLatin1Char(' ') + it.value();
+    }
+    return TextFormat::list(parts);
+}
+
+OptionOverrides ComparisonFormatter::extractOverrides(const sim::LabComparison& comparison) {
+    OptionOverrides options;
+    for (const auto& [name, value] : comparison.options) {
+        options.insert(QString::fromStdString(name), QString::fromStdString(value));
+    }
+    return options;
+}
+
+QString ComparisonFormatter::validateValue(const QString& name, const QString& value,
+                                           const QString& currentValue) {
+    static const QRegularExpression kTime(QStringLiteral("^\\d+(\\.\\d+)?(ms|s|m|h)$"));
+    static const QRegularExpression kNumber(QStringLiteral("^\\d{1,9}$"));
+    if (value.isEmpty()) {
+        return tr("%1 needs a value; here it is %2.").arg(name, currentValue);
+    }
+    if (currentValue == QLatin1String("yes") || currentValue == QLatin1String("no")) {
+        const bool fits = value == QLatin1String("yes") || value == QLatin1String("no");
+        return fits ? QString() : tr("%1 is yes or no.").arg(name);
+    }
+    if (kNumber.match(currentValue).hasMatch() && currentValue != QLatin1String("0")) {
+        return kNumber.match(value).hasMatch() ? QString() : tr("%1 is a number.").arg(name);
+    }
+    return kTime.match(value).hasMatch() || value == QLatin1String("0")
+               ? QString()
+               : tr("%1 is a time, such as 500ms or 2s.").arg(name);
+}
+
+OptionOverrides ComparisonFormatter::parseOverrides(const QString& text,
+                                                    const sim::LabOptions& known, QString& error) {
+    static const QRegularExpression kBlank(QStringLiteral("\\s+"));
+    OptionOverrides options;
+    for (const QString& part : text.split(QLatin1Char(','), Qt::SkipEmptyParts)) {
+        const QStringList parts = part.trimmed().split(kBlank, Qt::SkipEmptyParts);
+        if (parts.isEmpty()) {
+            continue;
+        }
+        const QString& name = parts.first();
+        const QString value = parts.mid(1).join(QLatin1Char(' '));
+        if (name == QLatin1String("timing")) {
+            error = QStringList{"lan", "wan", "local"}.contains(value)
+                        ? QString()
+                        : tr("The timing is lan, wan or local.");
+        } else {
+            const auto found = std::find_if(known.begin(), known.end(), [&name](const auto& item) {
+                return item.first == name.toStdString();
+            });
+            error = found == known.end()
+                        ? tr("There is no option \"%1\".").arg(name)
+                        : validateValue(name, value, QString::fromStdString(found->second));
+        }
+        if (!error.isEmpty()) {
+            return {};
+        }
+        options.insert(name, value);
+    }
+    error = options.isEmpty() ? tr("Say which option shall be different.") : QString();
+    return options;
+}
+
+QString ComparisonFormatter::formatDifferences(const sim::LabComparison& comparison) {
+    QStringList parts;
+    for (const sim::OptionDifference& item : comparison.differences) {
+        parts << tr("%1 %2 instead of %3")
+                     .arg(QString::fromStdString(item.option), QString::fromStdString(item.variant),
+                          QString::fromStdString(item.baseline));
+    }
+    return TextFormat::list(parts);
+}
+
+QString ComparisonFormatter::formatCount(std::uint64_t value) {
+    return TextFormat::number(static_cast<qint64>(value));
+}
+
+QString ComparisonFormatter::formatCountDifference(std::uint64_t baseline, std::uint64_t variant) {
+    if (baseline == variant) {
+        return tr("the same");
+    }
+    return baseline > variant ? tr("%1 more").arg(formatCount(baseline - variant))
+                              : tr("%1 fewer").arg(formatCount(variant - baseline));
+}
+
+QString ComparisonFormatter::formatRateDifference(double baseline, double variant) {
+    constexpr double kSame = 0.5;
+    constexpr double kManyTimes = 100;
+    if (variant <= 0) {
+        return baseline <= 0 ? tr("the same") : QString();
+    }
+    const double percent = 100 * (baseline / variant - 1);
+    if (std::abs(percent) < kSame) {
+        return tr("the same");
+    }
+    if (percent > kManyTimes) {
+        return tr("%1 times as much").arg(formatDecimal(baseline / variant));
+    }
+    const QString text = QLocale().toString(std::abs(percent), 'f', 0);
+    return percent > 0 ? tr("%1 % more").arg(text) : tr("%1 % less").arg(text);
+}
+
+QString ComparisonFormatter::formatTimeDifference(std::optional<double> baseline,
+                                                  std::optional<double> variant) {
+    constexpr double kSameTime = 0.005;
+    if (!baseline || !variant) {
+        return {};
+    }
+    if (std::abs(*baseline - *variant) < kSameTime) {
+        return tr("the same");
+    }
+    const QString text = formatDecimal(std::abs(*baseline - *variant));
+    return *baseline > *variant ? tr("%1 s later").arg(text) : tr("%1 s sooner").arg(text);
+}
+
+std::vector<ComparisonFormatter::MetricRow> ComparisonFormatter::metricRows(
+    const sim::LabComparison& comparison) {
+    const ComparisonSide& baseline = comparison.baseline;
+    const ComparisonSide& variant = comparison.variant;
+    std::vector<MetricRow> all;
+    const auto counted = [&](const QString& name, std::uint64_t CurvePoint::*member) {
+        all.push_back({name, formatCount(baseline.now.*member), formatCount(variant.now.*member),
+                       formatCountDifference(baseline.now.*member, variant.now.*member)});
+    };
+    const auto rate = [&](const QString& name, std::uint64_t CurvePoint::*member, bool bytes) {
+        const double baselineValue = ratePerNodeSecond(baseline, member);
+        const double variantValue = ratePerNodeSecond(variant, member);
+        const auto text = [bytes](double value) {
+            return bytes ? TextFormat::size(std::llround(value)) : formatDecimal(value);
+        };
+        all.push_back({name, text(baselineValue), text(variantValue),
+                       formatRateDifference(baselineValue, variantValue)});
+    };
+    const auto time = [&](const QString& name, DetectionTimeField found, bool requireAll) {
+        const auto baselineValue = meanTime(baseline, found, requireAll);
+        const auto variantValue = meanTime(variant, found, requireAll);
+        const auto text = [](const std::optional<double>& seconds) {
+            return seconds ? tr("%1 s").arg(formatDecimal(*seconds)) : TextFormat::placeholder();
+        };
+        all.push_back({name, text(baselineValue), text(variantValue),
+                       formatTimeDifference(baselineValue, variantValue)});
+    };
+    counted(tr("False deaths"), &CurvePoint::falseDeaths);
+    counted(tr("False deaths of healthy nodes"), &CurvePoint::falseDeathsOfHealthy);
+    counted(tr("Suspicions"), &CurvePoint::suspicions);
+    counted(tr("Refutations"), &CurvePoint::refutations);
+    time(tr("Killed nodes: first suspected after"), &sim::KillDetection::suspected, false);
+    time(tr("Killed nodes: first declared dead after"), &sim::KillDetection::firstDead, false);
+    time(tr("Killed nodes: known to all after"), &sim::KillDetection::lastDead, true);
+    rate(tr("Datagrams per node and second"), &CurvePoint::datagrams, false);
+    rate(tr("Bytes per node and second"), &CurvePoint::bytes, true);
+    all.push_back({tr("Mean health score (0 is healthy)"), formatDecimal(baseline.now.healthHigh),
+                   formatDecimal(variant.now.healthHigh), QString()});
+    return all;
+}
+
+QString ComparisonFormatter::headline(const sim::LabComparison& comparison) {
+    const std::uint64_t baseline = comparison.baseline.now.falseDeaths;
+    const std::uint64_t variant = comparison.variant.now.falseDeaths;
+    if (baseline != variant) {
+        return tr("%n false death(s) against %1", nullptr, static_cast<int>(baseline))
+            .arg(formatCount(variant));
+    }
+    const auto baselineValue = meanTime(comparison.baseline, &sim::KillDetection::firstDead);
+    const auto variantValue = meanTime(comparison.variant, &sim::KillDetection::firstDead);
+    if (baselineValue && variantValue && std::abs(*baselineValue - *variantValue) >= 0.05) {
+        return tr("Killed nodes are declared dead after %1 s against %2 s")
+            .arg(formatDecimal(*baselineValue), formatDecimal(*variantValue));
+    }
+    if (comparison.baseline.now.suspicions != comparison.variant.now.suspicions) {
+        return tr("%n suspicion(s) against %1", nullptr,
+                  static_cast<int>(comparison.baseline.now.suspicions))
+            .arg(formatCount(comparison.variant.now.suspicions));
+    }
+    return tr("No difference in what the nodes believe so far");
+}
+
+QString ComparisonFormatter::caveat(const sim::LabComparison& comparison) {
+    QStringList parts;
+    constexpr double kMinReportedLag = 0.5;
+    const double behind = base::toSeconds(comparison.lag);
+    if (behind >= kMinReportedLag) {
+        parts << tr("The other run is %1 s behind and catches up.").arg(formatDecimal(behind));
+    }
+    if (comparison.skippedPacketActions > 0) {
+        parts << tr("%n message(s) that you dropped or delayed here went as usual there.", nullptr,
+                    static_cast<int>(comparison.skippedPacketActions));
+    }
+    for (const base::Phrase& problem : comparison.problems) {
+        parts << tr("Not done there: %1.").arg(engineText(problem));
+    }
+    return parts.join(QLatin1Char(' '));
+}
+
+std::vector<ComparisonFormatter::ChartSpec> ComparisonFormatter::charts() {
+    const auto whole = [](double value) {
+        return value == std::floor(value) ? formatCount(static_cast<std::uint64_t>(value))
+                                          : QLocale().toString(value, 'g', 3);
+    };
+    const auto fine = [](double value) { return QLocale().toString(value, 'g', 3); };
+    const auto bytes = [](double value) { return TextFormat::size(std::llround(value)); };
+    const auto counts = [](std::uint64_t CurvePoint::*member) {
+        return [member](const ComparisonSide& side) { return countPoints(side, member); };
+    };
+    const auto rates = [](std::uint64_t CurvePoint::*member) {
+        return [member](const ComparisonSide& side) { return ratePoints(side, member); };
+    };
+    return {
+        {tr("False deaths"), whole, 3, counts(&CurvePoint::falseDeaths)},
+        {tr("Suspicions"), whole, 3, counts(&CurvePoint::suspicions)},
+        {tr("Refutations"), whole, 3, counts(&CurvePoint::refutations)},
+        {tr("Mean health score"), fine, 1, healthPoints},
+        {tr("Datagrams per node and second"), fine, 3, rates(&CurvePoint::datagrams)},
+        {tr("Bytes per node and second"), bytes, 300, rates(&CurvePoint::bytes)},
+    };
+}
+
+}  // namespace swimscope::gui

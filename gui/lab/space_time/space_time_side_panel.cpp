@@ -1,0 +1,176 @@
+#include "gui/lab/space_time/space_time_side_panel.h"
+
+#include <QEvent>
+#include <QLabel>
+#include <QListWidget>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QVBoxLayout>
+#include <algorithm>
+
+#include "gui/lab/space_time/space_time_chart.h"
+#include "gui/lab/space_time/space_time_legend.h"
+#include "gui/lab/space_time/suspicion_chart.h"
+#include "gui/lab/space_time/trace_text.h"
+#include "gui/lab/timeline/time_text.h"
+#include "gui/models/lab/lab_model.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+constexpr int kSidePanelWidth = 310;
+constexpr int kStepsHeight = 110;
+
+}  // namespace
+
+SpaceTimeSidePanel::SpaceTimeSidePanel(LabModel& model, SpaceTimeChart& chart, QWidget* parent)
+    : QWidget(parent), m_model(model), m_chart(chart) {
+    setObjectName(QStringLiteral("spaceTimeSide"));
+    setFixedWidth(scaled(kSidePanelWidth));
+    QScrollArea* scroll = makeScrollArea(this, QStringLiteral("spaceTimeScroll"));
+    QFrame* panel = makePanel(scroll, QStringLiteral("spaceTimePanel"), "chrome");
+    scroll->setWidget(panel);
+    m_summary = makeLabel(panel, QStringLiteral("spaceTimeSummary"), TypeRole::BodyStrong);
+    m_summary->setWordWrap(true);
+    m_lastSuspicionButton = makeButton(panel, QStringLiteral("spaceTimeToDoubt"));
+    m_list = new QListWidget(panel);
+    m_list->setObjectName(QStringLiteral("spaceTimeSteps"));
+    m_list->setFrameShape(QFrame::NoFrame);
+    m_list->setFont(typeFont(TypeRole::Small));
+    m_list->setMinimumHeight(scaled(kStepsHeight));
+    m_list->setUniformItemSizes(true);
+    // Whether it was lost stands at the end.
+    m_list->setTextElideMode(Qt::ElideMiddle);
+    m_chartTitle = makeLabel(panel, QStringLiteral("spaceTimeSpreads"), TypeRole::BodyStrong);
+    m_count = makeLabel(panel, QStringLiteral("spaceTimeCount"), TypeRole::Small, "secondary");
+    m_count->setWordWrap(true);
+    m_suspicionChart = new SuspicionChart(panel);
+    m_legendTitle = makeLabel(panel, QStringLiteral("spaceTimeKeyTitle"), TypeRole::BodyStrong);
+    m_legend = new SpaceTimeLegend(panel);
+    auto* column = new QVBoxLayout(panel);
+    column->setContentsMargins(12, 10, 12, 10);
+    column->setSpacing(6);
+    column->addWidget(m_summary);
+    column->addWidget(m_lastSuspicionButton, 0, Qt::AlignLeft);
+    column->addWidget(m_list, 1);
+    column->addWidget(makeHairline(panel));
+    column->addWidget(m_chartTitle);
+    column->addWidget(m_count);
+    column->addWidget(m_suspicionChart);
+    column->addWidget(makeHairline(panel));
+    column->addWidget(m_legendTitle);
+    column->addWidget(m_legend);
+    auto* outer = new QVBoxLayout(this);
+    outer->setContentsMargins(0, 0, 0, 0);
+    outer->addWidget(scroll);
+    connect(m_lastSuspicionButton, &QPushButton::clicked, this,
+            &SpaceTimeSidePanel::lastSuspicionRequested);
+    connect(m_list, &QListWidget::currentRowChanged, this, [this](int row) {
+        m_chart.setCurrentArrow(row < 0 ? -1 : m_steps[static_cast<std::size_t>(row)].arrow);
+    });
+    connect(m_list, &QListWidget::itemActivated, this, [this](QListWidgetItem* item) {
+        m_model.request(sim::SeekTime{m_steps[static_cast<std::size_t>(m_list->row(item))].at});
+    });
+    retranslate();
+    onWidgetEvents(*this, {QEvent::LanguageChange}, [this] {
+        retranslate();
+        m_steps.clear();
+        onDigest();
+    });
+}
+
+std::optional<base::Instant> SpaceTimeSidePanel::lastSuspicionTime() const {
+    const auto& marks = m_model.frame().marks;
+    if (marks == nullptr) {
+        return std::nullopt;
+    }
+    const sim::HostId subject = m_chart.trace().window.subject;
+    const auto suspicion =
+        std::find_if(marks->rbegin(), marks->rend(), [subject](const sim::Mark& mark) {
+            return mark.kind == sim::MarkKind::Suspected && mark.host == subject;
+        });
+    return suspicion == marks->rend() ? std::nullopt : std::optional(suspicion->at);
+}
+
+std::vector<SpaceTimeSidePanel::Step> SpaceTimeSidePanel::collectSteps() const {
+    const sim::MessageTrace& trace = m_chart.trace();
+    const TraceLayout& digest = m_chart.digest();
+    std::vector<Step> result;
+    for (const TraceAnnotation& note : digest.annotations) {
+        // What held already when the window began happened before it.
+        const bool before =
+            note.kind == TraceAnnotation::Kind::ActualState && note.at <= trace.window.from;
+        if (note.kind != TraceAnnotation::Kind::LostProbe && !before) {
+            const sim::HostId host = digest.lanes[static_cast<std::size_t>(note.lane)].host;
+            result.push_back(
+                {note.at,
+                 QStringLiteral("%1 %2").arg(m_model.nodeName(host),
+                                             TraceText::formatNote(m_model, trace, note)),
+                 -1});
+        }
+    }
+    for (std::size_t i = 0; i < digest.arrows.size(); ++i) {
+        const TraceArrow& arrow = digest.arrows[i];
+        if (arrow.role != ArrowRole::Unrelated && arrow.sent >= trace.window.from) {
+            result.push_back({arrow.sent,
+                              TraceText::formatStep(m_model, trace.messages[arrow.message]),
+                              static_cast<int>(i)});
+        }
+    }
+    std::stable_sort(result.begin(), result.end(),
+                     [](const Step& a, const Step& b) { return a.at < b.at; });
+    result.resize(std::min(result.size(), std::size_t{kMaxSteps}));
+    return result;
+}
+
+void SpaceTimeSidePanel::updateStepList() {
+    std::vector<Step> now = collectSteps();
+    const auto same = [](const Step& a, const Step& b) {
+        return a.at == b.at && a.text == b.text && a.arrow == b.arrow;
+    };
+    if (std::equal(now.begin(), now.end(), m_steps.begin(), m_steps.end(), same)) {
+        return;
+    }
+    m_steps = std::move(now);
+    m_list->clear();
+    for (const Step& step : m_steps) {
+        m_list->addItem(
+            QStringLiteral("%1   %2").arg(TimeText::formatTimeValue(step.at), step.text));
+    }
+}
+
+void SpaceTimeSidePanel::onDigest() {
+    const sim::MessageTrace& trace = m_chart.trace();
+    const QString subject = m_model.nodeName(trace.window.subject);
+    m_summary->setText(TraceText::formatSummary(m_model, trace, m_chart.digest()));
+    m_count->setText(tr("nodes that believe %1 suspect (dashed: dead)").arg(subject));
+    m_suspicionChart->setCounts(m_chart.digest().suspicionCounts, trace.window.from,
+                                trace.window.to, trace.until);
+    m_legend->setSubject(subject);
+    updateStepList();
+    onFrame();
+}
+
+void SpaceTimeSidePanel::onFrame() {
+    m_suspicionChart->setNow(m_model.frame().now);
+    const auto suspicion = lastSuspicionTime();
+    m_lastSuspicionButton->setVisible(suspicion && (*suspicion < m_chart.from() ||
+                                                    *suspicion > m_chart.from() + m_chart.width()));
+}
+
+void SpaceTimeSidePanel::retranslate() {
+    setAccessibleName(tr("What happens"));
+    m_list->setAccessibleName(tr("Step by step; Enter goes to that moment"));
+    m_list->setToolTip(tr("Enter or a double click goes to that moment."));
+    m_chartTitle->setText(tr("Doubt over time"));
+    m_legendTitle->setText(tr("Key"));
+    m_lastSuspicionButton->setText(tr("To the last doubt"));
+    m_lastSuspicionButton->setAccessibleName(m_lastSuspicionButton->text());
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_space_time_side_panel.cpp"

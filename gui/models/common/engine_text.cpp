@@ -1,0 +1,111 @@
+#include "gui/models/common/engine_text.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+#include <climits>
+#include <cstdint>
+
+#include "gui/models/common/text_format.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+/// Under which `tests/lint` files the engine's templates.
+constexpr char kContext[] = "Engine";
+
+/// The template in the window's language. Where there is no translation, what comes back is the
+/// key, and then English knows its own form for one.
+QString translateTemplate(const base::Phrase& phrase) {
+    const int count =
+        phrase.isPlural() ? static_cast<int>(std::min<std::uint64_t>(phrase.count(), INT_MAX)) : -1;
+    const QString found = QCoreApplication::translate(kContext, phrase.key(), nullptr, count);
+    const QString key = QString::fromUtf8(phrase.key());
+    return found == key ? QString::fromUtf8(phrase.englishTemplate()) : found;
+}
+
+bool isHan(QChar letter) {
+    return letter.script() == QChar::Script_Han ||
+           (letter >= QChar(0x3000) && letter <= QChar(0x303f));
+}
+
+/// Chinese sets a blank beside Latin letters and digits, and none between its own; which of the two
+/// an argument begins and ends with, its template can not know.
+void append(QString& text, const QString& piece) {
+    if (!piece.isEmpty() && text.size() > 1 && text.back() == QLatin1Char(' ') &&
+        isHan(text.at(text.size() - 2)) && isHan(piece.front())) {
+        text.chop(1);
+    }
+    if (piece.size() > 1 && !text.isEmpty() && piece.front() == QLatin1Char(' ') &&
+        isHan(text.back()) && isHan(piece.at(1))) {
+        text += piece.mid(1);
+        return;
+    }
+    text += piece;
+}
+
+/// Whether the first letter is a template's, and not a name's.
+bool startsWithTemplateText(const base::Phrase& phrase) {
+    const char* pattern = phrase.englishTemplate();
+    if (pattern[0] != '{') {
+        return true;
+    }
+    const auto number = static_cast<std::size_t>(pattern[1] - '0');
+    return number < phrase.arguments().size() && !phrase.arguments()[number].nested.empty() &&
+           startsWithTemplateText(phrase.arguments()[number].nested);
+}
+
+}  // namespace
+
+QString engineText(const base::Phrase& phrase) {
+    if (phrase.empty()) {
+        return {};
+    }
+    const QString pattern = translateTemplate(phrase);
+    const auto& arguments = phrase.arguments();
+    QString text;
+    qsizetype done = 0;
+    for (qsizetype at = pattern.indexOf(QLatin1Char('{')); at >= 0 && at + 2 < pattern.size();
+         at = pattern.indexOf(QLatin1Char('{'), done)) {
+        append(text, pattern.mid(done, at - done));
+        const auto number = static_cast<std::size_t>(pattern.at(at + 1).digitValue());
+        if (number < arguments.size()) {
+            const base::Argument& argument = arguments[number];
+            append(text, argument.nested.empty() ? TextFormat::text(argument.text)
+                                                 : engineText(argument.nested));
+        }
+        done = at + 3;
+    }
+    append(text, pattern.mid(done));
+    return text;
+}
+
+QStringList engineText(const std::vector<base::Phrase>& lines) {
+    QStringList texts;
+    for (const base::Phrase& line : lines) {
+        texts << engineText(line);
+    }
+    return texts;
+}
+
+QString capitalizedText(const base::Phrase& phrase) {
+    QString text = engineText(phrase);
+    if (!text.isEmpty() && startsWithTemplateText(phrase)) {
+        text[0] = text[0].toUpper();
+    }
+    return text;
+}
+
+QString englishText(const base::Phrase& phrase) {
+    return TextFormat::text(phrase.english());
+}
+
+QStringList englishText(const std::vector<base::Phrase>& lines) {
+    QStringList texts;
+    for (const base::Phrase& line : lines) {
+        texts << englishText(line);
+    }
+    return texts;
+}
+
+}  // namespace swimscope::gui

@@ -1,0 +1,277 @@
+#include "gui/models/common/text_format.h"
+
+#include <QDateTime>
+#include <QLocale>
+#include <QTextDocument>
+#include <algorithm>
+#include <cctype>
+
+#include "engine/apps/app_protocol.h"
+#include "gui/models/common/member_state.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+constexpr qint64 kSecond = 1000;
+constexpr qint64 kMinute = 60 * kSecond;
+constexpr qint64 kHour = 60 * kMinute;
+constexpr qint64 kDay = 24 * kHour;
+
+QString twoDigits(qint64 value) {
+    return QStringLiteral("%1").arg(value, 2, 10, QLatin1Char('0'));
+}
+
+/// Milliseconds. A round trip takes time, and 0.0 would say that it does not.
+constexpr double kMinDisplayedRttMs = 0.1;
+
+QString oneDecimal(double value) {
+    return QLocale().toString(value, 'f', 1);
+}
+
+}  // namespace
+
+QString TextFormat::duration(qint64 milliseconds) {
+    const qint64 age = std::max<qint64>(milliseconds, 0);
+    if (age < kMinute) {
+        // Cut, not rounded: "60.0 s" would be a minute.
+        const qint64 tenths = age / 100;
+        return tr("%1 s").arg(oneDecimal(static_cast<double>(tenths) / 10));
+    }
+    if (age < kHour) {
+        return tr("%1 min %2 s").arg(age / kMinute).arg(twoDigits(age % kMinute / kSecond));
+    }
+    if (age < kDay) {
+        return tr("%1 h %2 min").arg(age / kHour).arg(twoDigits(age % kHour / kMinute));
+    }
+    return tr("%1 d %2:%3")
+        .arg(QLocale().toString(age / kDay), twoDigits(age % kDay / kHour),
+             twoDigits(age % kHour / kMinute));
+}
+
+QString TextFormat::shortDuration(qint64 milliseconds) {
+    return milliseconds < kMinute ? duration(milliseconds)
+           : milliseconds < kHour ? tr("%1 min").arg(milliseconds / kMinute)
+           : milliseconds < kDay  ? tr("%1 h").arg(milliseconds / kHour)
+                                  : tr("%1 d").arg(QLocale().toString(milliseconds / kDay));
+}
+
+QString TextFormat::rtt(std::optional<double> milliseconds) {
+    if (!milliseconds) {
+        return placeholder();
+    }
+    const bool belowMinimum = *milliseconds < kMinDisplayedRttMs;
+    return (belowMinimum ? tr("< %1 ms") : tr("%1 ms"))
+        .arg(oneDecimal(belowMinimum ? kMinDisplayedRttMs : *milliseconds));
+}
+
+QString TextFormat::percent(std::optional<double> percent) {
+    if (!percent) {
+        return placeholder();
+    }
+    const double rounded = static_cast<double>(qRound64(*percent * 10)) / 10;
+    const bool whole = qFuzzyCompare(rounded + 1, static_cast<double>(qRound64(rounded)) + 1);
+    return QLocale().toString(rounded, 'f', whole ? 0 : 1);
+}
+
+QString TextFormat::number(qint64 value) {
+    return QLocale().toString(value);
+}
+
+QString TextFormat::size(qint64 bytes) {
+    if (bytes < 1000) {
+        return tr("%1 B").arg(number(bytes));
+    }
+    if (bytes < 1000 * 1000) {
+        return tr("%1 kB").arg(oneDecimal(static_cast<double>(bytes) / 1e3));
+    }
+    return tr("%1 MB").arg(oneDecimal(static_cast<double>(bytes) / 1e6));
+}
+
+QString TextFormat::timeOfDay(qint64 millisecondsSinceEpoch, bool withMilliseconds) {
+    const QTime time = QDateTime::fromMSecsSinceEpoch(millisecondsSinceEpoch).time();
+    return time.toString(withMilliseconds ? QStringLiteral("HH:mm:ss.zzz")
+                                          : QStringLiteral("HH:mm:ss"));
+}
+
+QString TextFormat::dateAndTime(qint64 millisecondsSinceEpoch) {
+    return QLocale().toString(QDateTime::fromMSecsSinceEpoch(millisecondsSinceEpoch),
+                              QLocale::LongFormat);
+}
+
+QString TextFormat::dayPrefix(qint64 millisecondsSinceEpoch) {
+    constexpr qint64 kWeek = 7;
+    const QDate day = QDateTime::fromMSecsSinceEpoch(millisecondsSinceEpoch).date();
+    const qint64 ago = day.daysTo(QDate::currentDate());
+    if (ago == 0) {
+        return {};
+    }
+    const QLocale locale;
+    return (ago > 0 && ago < kWeek ? locale.standaloneDayName(day.dayOfWeek(), QLocale::ShortFormat)
+                                   : locale.toString(day, QLocale::ShortFormat)) +
+           QLatin1Char(' ');
+}
+
+QString TextFormat::shortTime(qint64 millisecondsSinceEpoch) {
+    const QTime time = QDateTime::fromMSecsSinceEpoch(millisecondsSinceEpoch).time();
+    return dayPrefix(millisecondsSinceEpoch) + time.toString(QStringLiteral("HH:mm"));
+}
+
+QString TextFormat::startTime(qint64 millisecondsSinceEpoch, bool isBound) {
+    const QString at = shortTime(millisecondsSinceEpoch);
+    return isBound ? tr("before %1", "a time of day").arg(at) : at;
+}
+
+QString TextFormat::age(qint64 milliseconds, bool isBound) {
+    const QString least = duration(std::max<qint64>(0, milliseconds));
+    return isBound ? tr("more than %1", "a duration").arg(least) : least;
+}
+
+QString TextFormat::hex(base::BytesView bytes, int maxBytes) {
+    const auto visible = std::min<qsizetype>(static_cast<qsizetype>(bytes.size()), maxBytes);
+    QString line =
+        QString::fromLatin1(toByteArray(bytes.first(static_cast<std::size_t>(visible))).toHex(' '));
+    if (visible < static_cast<qsizetype>(bytes.size())) {
+        line += QStringLiteral(" …");
+    }
+    return line;
+}
+
+QString TextFormat::preview(base::BytesView bytes, int maxChars) {
+    if (!base::isPrintableUtf8(bytes)) {
+        return hex(bytes, maxChars / 3);
+    }
+    // Four bytes hold at least one character, so this much is enough to cut from.
+    const std::size_t prefixSize =
+        std::min(bytes.size(), static_cast<std::size_t>(maxChars) * 4 + 4);
+    QString line = QString::fromUtf8(toByteArray(bytes.first(prefixSize)));
+    line.replace(QLatin1Char('\n'), QLatin1Char(' ')).replace(QLatin1Char('\t'), QLatin1Char(' '));
+    if (line.size() > maxChars) {
+        line.truncate(maxChars);
+        line += QStringLiteral("…");
+    }
+    return line;
+}
+
+QString TextFormat::seconds(base::Instant instant) {
+    return tr("%1 s", "a time in seconds")
+        .arg(QLocale().toString(base::toSeconds(instant.time_since_epoch()), 'f', 3));
+}
+
+QString TextFormat::metadata(base::BytesView meta, int maxChars) {
+    return preview(apps::displayableMeta(meta), maxChars);
+}
+
+QString TextFormat::text(const std::string& raw) {
+    std::string visible;
+    for (std::size_t at = 0; at <= raw.size();) {
+        const std::size_t end = std::min(raw.find('\n', at), raw.size());
+        visible += (at == 0 ? "" : "\n") + base::printable(raw.substr(at, end - at));
+        at = end + 1;
+    }
+    return QString::fromStdString(visible);
+}
+
+QString TextFormat::nodeName(std::string_view raw) {
+    if (raw.empty()) {
+        return {};
+    }
+    // A name that holds "\\xff" in letters is another than one with that byte.
+    std::string escaped(raw);
+    for (std::size_t at = escaped.find("\\x"); at != std::string::npos;
+         at = escaped.find("\\x", at + 4)) {
+        escaped.replace(at, 1, "\\x5c");
+    }
+    return QString::fromStdString(base::printableName(escaped));
+}
+
+std::string TextFormat::rawName(const QString& visible) {
+    const std::string text = visible.toStdString();
+    std::string raw;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const bool isEscape = text.compare(i, 2, "\\x") == 0 && i + 3 < text.size() &&
+                              std::isxdigit(static_cast<unsigned char>(text[i + 2])) != 0 &&
+                              std::isxdigit(static_cast<unsigned char>(text[i + 3])) != 0;
+        if (isEscape) {
+            raw += static_cast<char>(std::stoi(text.substr(i + 2, 2), nullptr, 16));
+            i += 3;
+        } else {
+            raw += text[i];
+        }
+    }
+    return raw;
+}
+
+namespace {
+
+constexpr QLatin1String kRichTextTag("<qt>");
+
+QString toRichText(const QString& text) {
+    return kRichTextTag + text.toHtmlEscaped().replace(QLatin1Char('\n'), QLatin1String("<br>")) +
+           QLatin1String("</qt>");
+}
+
+}  // namespace
+
+QString TextFormat::toolTip(const QString& text) {
+    return Qt::mightBeRichText(text) ? toRichText(text) : text;
+}
+
+QString TextFormat::toolTip(const QString& first, const QString& tip) {
+    if (!tip.startsWith(kRichTextTag)) {
+        return toolTip(tip.isEmpty() ? first : first + QLatin1Char('\n') + tip);
+    }
+    return toRichText(first + QLatin1Char('\n')).chopped(5) + tip.sliced(kRichTextTag.size());
+}
+
+QString TextFormat::stateLabel(MemberState state) {
+    switch (state) {
+        case MemberState::Alive:
+            return tr("alive");
+        case MemberState::Suspect:
+            return tr("suspect");
+        case MemberState::Dead:
+            return tr("dead");
+        case MemberState::Left:
+            return tr("left");
+        case MemberState::Disputed:
+            return tr("disputed");
+        case MemberState::Unknown:
+            break;
+    }
+    return tr("unknown");
+}
+
+QString TextFormat::stateLabel(swim::State state) {
+    return stateLabel(toMemberState(state));
+}
+
+QString TextFormat::tags(const apps::Tags& tags) {
+    QString line;
+    for (const auto& [key, value] : tags) {
+        if (!line.isEmpty()) {
+            line += QLatin1Char(' ');
+        }
+        line += text(key) + QLatin1Char('=') + text(value);
+    }
+    return line;
+}
+
+QString TextFormat::list(const QStringList& items) {
+    return items.join(tr(", "));
+}
+
+QString TextFormat::placeholder() {
+    return QStringLiteral("–");
+}
+
+base::BytesView toBytesView(const QByteArray& bytes) {
+    return {reinterpret_cast<const std::uint8_t*>(bytes.constData()),
+            static_cast<std::size_t>(bytes.size())};
+}
+
+QByteArray toByteArray(base::BytesView bytes) {
+    return {reinterpret_cast<const char*>(bytes.data()), static_cast<qsizetype>(bytes.size())};
+}
+
+}  // namespace swimscope::gui

@@ -1,0 +1,27 @@
+#pragma once
+
+#include <QtGlobal>
+#include <chrono>
+
+#include "engine/events/event_record.h"
+
+namespace swimscope::gui {
+
+/// What the wall showed at an instant, to date the instants around it. Milliseconds since the
+/// epoch.
+struct WallClock {
+    base::Instant instant{};
+    qint64 wall = 0;
+
+    static WallClock fromEvent(const events::EventRecord& report) {
+        using std::chrono::milliseconds;
+        return {
+            report.instant,
+            std::chrono::duration_cast<milliseconds>(report.wallTime.time_since_epoch()).count()};
+    }
+    qint64 toWallTime(base::Instant time) const {
+        return wall + std::chrono::duration_cast<std::chrono::milliseconds>(time - instant).count();
+    }
+};
+
+}  // namespace swimscope::gui

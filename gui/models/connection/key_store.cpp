@@ -1,0 +1,185 @@
+#include "gui/models/connection/key_store.h"
+
+#include <utility>
+
+#include <qt6keychain/keychain.h>
+
+namespace swimscope::gui {
+
+namespace {
+
+/// A keyring of ours holds a handful; a service that answers every number is not believed.
+constexpr int kMaxKeys = 64;
+
+QString entryName(const QString& profile, int index) {
+    return QStringLiteral("%1/%2").arg(profile).arg(index);
+}
+
+SecretService::Status toStatus(QKeychain::Error error) {
+    switch (error) {
+        case QKeychain::NoError:
+            return SecretService::Status::Ok;
+        case QKeychain::EntryNotFound:
+            return SecretService::Status::NotFound;
+        case QKeychain::AccessDenied:
+        case QKeychain::AccessDeniedByUser:
+        case QKeychain::CouldNotDeleteEntry:
+            return SecretService::Status::Denied;
+        default:
+            break;
+    }
+    // A session without a message bus is told as "other".
+    return SecretService::Status::NoService;
+}
+
+class Keyring final : public SecretService {
+public:
+    void read(const QString& entry, Callback callback) override {
+        auto* job = new QKeychain::ReadPasswordJob(kService);
+        run(job, entry, [job, callback = std::move(callback)](Status status) {
+            callback(status, status == Status::Ok ? job->binaryData() : QByteArray());
+        });
+    }
+    void write(const QString& entry, const QByteArray& secret, Callback callback) override {
+        auto* job = new QKeychain::WritePasswordJob(kService);
+        job->setBinaryData(secret);
+        run(job, entry, [callback = std::move(callback)](Status status) { callback(status, {}); });
+    }
+    void remove(const QString& entry, Callback callback) override {
+        run(new QKeychain::DeletePasswordJob(kService), entry,
+            [callback = std::move(callback)](Status status) { callback(status, {}); });
+    }
+
+private:
+    const QString kService = QStringLiteral("swimscope");
+
+    void run(QKeychain::Job* job, const QString& entry, std::function<void(Status)> callback) {
+        job->setInsecureFallback(false);
+        job->setKey(entry);
+        QObject::connect(job, &QKeychain::Job::finished, &m_context,
+                         [callback = std::move(callback)](QKeychain::Job* done) {
+                             callback(toStatus(done->error()));
+                         });
+        job->start();
+    }
+
+    /// Nobody is called when this is gone; the jobs delete themselves.
+    QObject m_context;
+};
+
+}  // namespace
+
+std::unique_ptr<SecretService> makeKeyring() {
+    return std::make_unique<Keyring>();
+}
+
+KeyStore::KeyStore(std::unique_ptr<SecretService> service, QObject* parent)
+    : QObject(parent), m_service(std::move(service)) {}
+
+KeyStore::~KeyStore() {
+    for (QVector<QByteArray>& keys : m_keys) {
+        for (QByteArray& key : keys) {
+            key.fill('\0');
+        }
+    }
+}
+
+void KeyStore::keep(const QString& profile, const QVector<QByteArray>& keys) {
+    m_keys[profile] = keys.mid(0, kMaxKeys);
+    m_latestRequests[profile] = ++m_lastRequestId;
+    writeKeysFrom(profile, 0, m_lastRequestId);
+}
+
+void KeyStore::fetch(const QString& profile) {
+    if (m_keys.contains(profile)) {
+        Q_EMIT fetched(profile, m_keys.value(profile));
+        return;
+    }
+    m_latestRequests[profile] = ++m_lastRequestId;
+    readKeysFrom(profile, {}, m_lastRequestId);
+}
+
+void KeyStore::remove(const QString& profile) {
+    keep(profile, {});
+    m_keys.remove(profile);
+}
+
+QString KeyStore::warning() const {
+    switch (m_status) {
+        case Status::NoService:
+            return tr("No system keyring - key kept until you quit");
+        case Status::Denied:
+            return tr("The system keyring refused - key kept until you quit");
+        case Status::Ok:
+        case Status::NotFound:
+            break;
+    }
+    return {};
+}
+
+void KeyStore::writeKeysFrom(const QString& profile, int index, quint64 requestId) {
+    const QVector<QByteArray> keys = m_keys.value(profile);
+    if (index >= keys.size()) {
+        removeKeysFrom(profile, index, requestId);
+        return;
+    }
+    m_service->write(entryName(profile, index), keys.at(index),
+                     [this, profile, index, requestId](Status status, const QByteArray&) {
+                         updateStatus(status);
+                         if (status == Status::Ok && m_latestRequests.value(profile) == requestId) {
+                             writeKeysFrom(profile, index + 1, requestId);
+                         }
+                     });
+}
+
+void KeyStore::removeKeysFrom(const QString& profile, int index, quint64 requestId) {
+    if (index >= kMaxKeys) {
+        return;
+    }
+    // Deleting what is not there is told differently by every keyring, reading is not.
+    m_service->read(entryName(profile, index), [this, profile, index, requestId](
+                                                   Status status, const QByteArray&) {
+        if (status != Status::Ok || m_latestRequests.value(profile) != requestId) {
+            return;
+        }
+        m_service->remove(entryName(profile, index), [this, profile, index, requestId](
+                                                         Status removed, const QByteArray&) {
+            updateStatus(removed);
+            if (removed == Status::Ok && m_latestRequests.value(profile) == requestId) {
+                removeKeysFrom(profile, index + 1, requestId);
+            }
+        });
+    });
+}
+
+void KeyStore::readKeysFrom(const QString& profile, QVector<QByteArray> keys, quint64 requestId) {
+    const QString entry = entryName(profile, static_cast<int>(keys.size()));
+    m_service->read(entry,
+                    [this, profile, keys, requestId](Status status, const QByteArray& key) mutable {
+                        if (m_latestRequests.value(profile) != requestId) {
+                            return;
+                        }
+                        if (status == Status::Ok && keys.size() < kMaxKeys) {
+                            keys << key;
+                            readKeysFrom(profile, keys, requestId);
+                            return;
+                        }
+                        if (status == Status::Ok || status == Status::NotFound) {
+                            m_keys[profile] = keys;
+                        }
+                        updateStatus(status);
+                        Q_EMIT fetched(profile, keys);
+                    });
+}
+
+void KeyStore::updateStatus(Status status) {
+    const Status current = status == Status::NotFound ? Status::Ok : status;
+    if (current != m_status) {
+        m_status = current;
+        Q_EMIT warningChanged();
+    }
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_key_store.cpp"

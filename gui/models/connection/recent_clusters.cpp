@@ -1,0 +1,159 @@
+#include "gui/models/connection/recent_clusters.h"
+
+#include <QDateTime>
+#include <QLocale>
+#include <QSettings>
+#include <algorithm>
+
+#include "gui/models/connection/profile_store.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+constexpr qsizetype kMaxRecent = 12;
+constexpr qint64 kAgoMinute = 60'000;
+constexpr qint64 kAgoHour = 60 * kAgoMinute;
+constexpr qint64 kAgoDay = 24 * kAgoHour;
+
+QString field(const char* name) {
+    return QLatin1String(name);
+}
+
+void fillFrom(RecentCluster& recent, const ClusterProfile& profile) {
+    recent.name = profile.name;
+    recent.color = profile.color;
+    recent.production = profile.production;
+    recent.settings = profile.settings;
+}
+
+bool sameCluster(const RecentCluster& a, const RecentCluster& b) {
+    return a.profile == b.profile && (!a.profile.isEmpty() || a.settings.seeds == b.settings.seeds);
+}
+
+}  // namespace
+
+RecentClusters::RecentClusters(const ProfileStore& store, QObject* parent)
+    : QObject(parent), m_store(store) {
+    connect(&store, &ProfileStore::changed, this, &RecentClusters::changed);
+}
+
+QList<RecentCluster> RecentClusters::list(int maxCount) const {
+    QList<RecentCluster> all;
+    for (RecentCluster recent : m_recent) {
+        if (!recent.profile.isEmpty()) {
+            const ClusterProfile* profile = m_store.find(recent.profile);
+            if (!profile) {
+                continue;
+            }
+            fillFrom(recent, *profile);
+        }
+        all << recent;
+    }
+    return all.mid(0, maxCount);
+}
+
+QList<RecentCluster> RecentClusters::saved() const {
+    QList<RecentCluster> all = list(kMaxRecent);
+    all.removeIf([](const RecentCluster& recent) { return recent.profile.isEmpty(); });
+    for (const ClusterProfile& profile : m_store.profiles()) {
+        RecentCluster unused;
+        unused.profile = profile.id;
+        fillFrom(unused, profile);
+        const bool used = std::any_of(all.begin(), all.end(), [&](const RecentCluster& other) {
+            return sameCluster(other, unused);
+        });
+        if (!used) {
+            all << unused;
+        }
+    }
+    return all;
+}
+
+void RecentClusters::add(const QString& profile, const ConnectionSettings& settings, qint64 now) {
+    RecentCluster recent;
+    recent.profile = profile;
+    recent.settings = settings;
+    recent.settings.clearKeys();
+    recent.name = settings.label.isEmpty() ? settings.seeds.value(0) : settings.label;
+    recent.lastUsedAt = now;
+    m_recent.erase(
+        std::remove_if(m_recent.begin(), m_recent.end(),
+                       [&](const RecentCluster& other) { return sameCluster(other, recent); }),
+        m_recent.end());
+    m_recent.prepend(recent);
+    m_recent = m_recent.mid(0, kMaxRecent);
+    Q_EMIT changed();
+}
+
+void RecentClusters::restore() {
+    m_recent.clear();
+    QSettings settings;
+    const int count = settings.beginReadArray(field("recent"));
+    for (int i = 0; i < std::min<int>(count, kMaxRecent); ++i) {
+        settings.setArrayIndex(i);
+        RecentCluster recent;
+        recent.profile = settings.value(field("profile")).toString();
+        recent.lastUsedAt = settings.value(field("at")).toLongLong();
+        QString error;
+        const ClusterProfile stored =
+            profileFromJson(settings.value(field("settings")).toByteArray(), error);
+        recent.name = stored.name;
+        recent.settings = stored.settings;
+        if (error.isEmpty()) {
+            m_recent << recent;
+        }
+    }
+    settings.endArray();
+    Q_EMIT changed();
+}
+
+void RecentClusters::save() const {
+    QSettings settings;
+    settings.remove(field("recent"));
+    settings.beginWriteArray(field("recent"), static_cast<int>(m_recent.size()));
+    for (int i = 0; i < m_recent.size(); ++i) {
+        settings.setArrayIndex(i);
+        const RecentCluster& recent = m_recent[i];
+        settings.setValue(field("profile"), recent.profile);
+        settings.setValue(field("at"), recent.lastUsedAt);
+        ClusterProfile stored;
+        stored.name = recent.name;
+        stored.settings = recent.settings;
+        settings.setValue(field("settings"), profileToJson(stored));
+    }
+    settings.endArray();
+}
+
+QString formatTimeAgo(qint64 time, qint64 now) {
+    if (time == 0) {
+        return {};
+    }
+    const qint64 age = std::max<qint64>(0, now - time);
+    if (age < kAgoMinute) {
+        return RecentClusters::tr("just now");
+    }
+    if (age < kAgoHour) {
+        return RecentClusters::tr("%1 min ago").arg(age / kAgoMinute);
+    }
+    if (age < kAgoDay) {
+        return RecentClusters::tr("%1 h ago").arg(age / kAgoHour);
+    }
+    return QLocale().toString(QDateTime::fromMSecsSinceEpoch(time).date(), QLocale::ShortFormat);
+}
+
+QString accessModeLabel(AccessMode mode) {
+    switch (mode) {
+        case AccessMode::ObserveTcp:
+            return RecentClusters::tr("Peek");
+        case AccessMode::Observe:
+            return RecentClusters::tr("Tap");
+        case AccessMode::Join:
+            break;
+    }
+    return RecentClusters::tr("Join");
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_recent_clusters.cpp"

@@ -1,0 +1,391 @@
+#include "gui/models/connectivity/connectivity_model.h"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <tuple>
+#include <utility>
+#include <variant>
+
+#include "gui/models/common/text_format.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+using Verdict = poller::LinkProbed::Verdict;
+
+constexpr int kHeatSteps = 5;
+/// Below this all networks are quick, and steps nearer to each other than this ratio are chance.
+constexpr double kMinThresholdMs = 1;
+constexpr double kMinThresholdRatio = 1.25;
+/// Two directions of one path take the same time by nature; the helper's haste makes the rest.
+constexpr double kAsymmetryFactor = 3;
+constexpr double kMinAsymmetryMs = 5;
+
+std::uint64_t pairKey(std::uint32_t from, std::uint32_t to) {
+    return (std::uint64_t{from} << 32) | to;
+}
+
+double toMillisecondsOrMissing(const std::optional<base::Duration>& duration) {
+    return duration ? std::chrono::duration<double, std::milli>(*duration).count() : -1;
+}
+
+bool isReachable(const LinkMeasurement& link) {
+    return link.verdict == Verdict::Reachable;
+}
+
+/// Both times; a single slow ping says more about that moment than about the way.
+bool isSlowerThan(const LinkMeasurement& forward, const LinkMeasurement& reverse) {
+    const double minimum = std::min(forward.rttMs, forward.previousRttMs);
+    return minimum >= 0 && reverse.rttMs >= 0 && minimum > reverse.rttMs * kAsymmetryFactor &&
+           minimum - reverse.rttMs > kMinAsymmetryMs;
+}
+
+/// What is odd about a pair measured both ways; `back` may not have been measured yet.
+std::optional<LinkAnomaly::Kind> classifyAnomaly(const LinkMeasurement& forward,
+                                                 const LinkMeasurement* reverse) {
+    if (forward.verdict == Verdict::Unreachable) {
+        if (forward.delivers && reverse != nullptr && reverse->delivers) {
+            return *forward.delivers != *reverse->delivers ? LinkAnomaly::OneWay
+                                                           : LinkAnomaly::Unreachable;
+        }
+        return reverse != nullptr && isReachable(*reverse) ? LinkAnomaly::OneWay
+                                                           : LinkAnomaly::Unreachable;
+    }
+    if (isReachable(forward) && reverse != nullptr && isReachable(*reverse) &&
+        isSlowerThan(forward, *reverse)) {
+        return LinkAnomaly::AsymmetricRtt;
+    }
+    return std::nullopt;
+}
+
+/// Bands of one part in a hundred, so that the steps of all round trips are known without sorting
+/// them again for each answer; microseconds and less are one band.
+constexpr double kBucketRatio = 1.01;
+constexpr double kMinBucketMs = 0.001;
+
+int rttToBucket(double rttMs) {
+    return static_cast<int>(std::lround(std::log(std::max(rttMs, kMinBucketMs) / kMinBucketMs) /
+                                        std::log(kBucketRatio)));
+}
+
+double bucketToRtt(int bucket) {
+    return kMinBucketMs * std::pow(kBucketRatio, bucket);
+}
+
+}  // namespace
+
+ConnectivityModel::ConnectivityModel(QObject* parent) : QObject(parent) {}
+
+std::uint32_t ConnectivityModel::internName(const std::string& name) {
+    const auto [found, inserted] = m_ids.emplace(name, static_cast<std::uint32_t>(m_names.size()));
+    if (inserted) {
+        m_names.push_back(name);
+    }
+    return found->second;
+}
+
+void ConnectivityModel::addMeasurement(const events::EventRecord& report,
+                                       const poller::LinkProbed& probed) {
+    LinkMeasurement link;
+    link.verdict = probed.verdict;
+    link.rttMs = toMillisecondsOrMissing(probed.rtt);
+    link.probeTimeoutMs = toMillisecondsOrMissing(probed.probeTimeout);
+    link.delivers = probed.oneWayDelivered;
+    link.at =
+        std::chrono::duration_cast<std::chrono::milliseconds>(report.wallTime.time_since_epoch())
+            .count();
+    const std::uint32_t from = internName(probed.from);
+    const std::uint32_t to = internName(probed.to);
+    m_members.insert({from, to});
+    m_failure = {};
+    const auto [slot, inserted] = m_links.try_emplace(pairKey(from, to));
+    if (!inserted && slot->second.rttMs >= 0) {
+        const auto bucket = m_histogram.find(rttToBucket(slot->second.rttMs));
+        if (--bucket->second == 0) {
+            m_histogram.erase(bucket);
+        }
+    }
+    const auto before = m_previousLinks.find(pairKey(from, to));
+    link.previousRttMs = !inserted                         ? slot->second.rttMs
+                         : before != m_previousLinks.end() ? before->second.rttMs
+                                                           : -1;
+    m_unanswered += (link.verdict == Verdict::HelperUnresponsive ? 1 : 0) -
+                    (!inserted && slot->second.verdict == Verdict::HelperUnresponsive ? 1 : 0);
+    if (link.rttMs >= 0) {
+        ++m_histogram[rttToBucket(link.rttMs)];
+    }
+    slot->second = link;
+    updateAnomaly(from, to);
+    updateAnomaly(to, from);
+}
+
+void ConnectivityModel::apply(const std::vector<events::EventRecord>& reports) {
+    bool modified = false;
+    for (const events::EventRecord& report : reports) {
+        if (const auto* update = std::get_if<events::StatusUpdated>(&report.event)) {
+            modified =
+                updateAvailability(WallClock::fromEvent(report), *update->status) || modified;
+        }
+        const auto* event = std::get_if<poller::PollerEvent>(&report.event);
+        const auto* probed = event ? std::get_if<poller::LinkProbed>(event) : nullptr;
+        if (probed != nullptr) {
+            addMeasurement(report, *probed);
+            modified = true;
+        }
+        const auto* swimEvent = std::get_if<swim::Event>(&report.event);
+        const auto* result = swimEvent ? std::get_if<swim::CommandResult>(swimEvent) : nullptr;
+        modified = (result != nullptr && handleResult(*result)) || modified;
+    }
+    if (modified) {
+        rebuildDisplayData();
+        Q_EMIT changed();
+    }
+}
+
+bool ConnectivityModel::updateAvailability(const WallClock& clock,
+                                           const diagnosis::ClusterStatus& status) {
+    std::map<std::uint32_t, Availability> availability;
+    int unmeasured = 0;
+    for (const diagnosis::MemberStatus& member : status.members) {
+        const auto known = m_ids.find(std::string(member.name()));
+        const bool isNew = member.joinedAt() && member.verdict() == diagnosis::Verdict::Alive &&
+                           !member.isSwimscope() &&
+                           (known == m_ids.end() || !m_members.contains(known->second));
+        unmeasured += isNew ? 1 : 0;
+        if (known == m_ids.end()) {
+            continue;
+        }
+        const bool ended = member.verdict() == diagnosis::Verdict::Dead ||
+                           member.verdict() == diagnosis::Verdict::Left;
+        Availability nodeInfo;
+        if (member.history()->currentAbsence || ended) {
+            nodeInfo.downSince = clock.toWallTime(member.history()->currentAbsence
+                                                      ? member.history()->currentAbsence->from
+                                                      : member.since());
+        }
+        if (status.connectionLostSince) {
+            nodeInfo.failuresValidFrom = std::numeric_limits<qint64>::max();
+        } else if (member.linksValidFrom()) {
+            nodeInfo.failuresValidFrom = clock.toWallTime(*member.linksValidFrom());
+        }
+        if (nodeInfo != Availability()) {
+            availability.emplace(known->second, nodeInfo);
+        }
+    }
+    const bool countChanged = std::exchange(m_unmeasuredNodes, unmeasured) != unmeasured;
+    if (availability == m_availability) {
+        return countChanged;
+    }
+    m_availability = std::move(availability);
+    for (const auto& entry : m_links) {
+        updateAnomaly(static_cast<std::uint32_t>(entry.first >> 32),
+                      static_cast<std::uint32_t>(entry.first));
+    }
+    return true;
+}
+
+LinkFreshness ConnectivityModel::freshness(std::uint32_t from, std::uint32_t to,
+                                           const LinkMeasurement& link) const {
+    LinkFreshness result = LinkFreshness::Current;
+    for (const std::uint32_t member : {from, to}) {
+        const auto known = m_availability.find(member);
+        if (known == m_availability.end()) {
+            continue;
+        }
+        const Availability& nodeInfo = known->second;
+        if (nodeInfo.downSince && link.at < *nodeInfo.downSince) {
+            return LinkFreshness::BeforeNodeDown;
+        }
+        if (!isReachable(link) && nodeInfo.failuresValidFrom &&
+            link.at <= *nodeInfo.failuresValidFrom) {
+            result = LinkFreshness::DuringOutage;
+        }
+    }
+    return result;
+}
+
+LinkFreshness ConnectivityModel::freshness(int from, int to) const {
+    return freshness(m_order[static_cast<std::size_t>(from)], m_order[static_cast<std::size_t>(to)],
+                     *link(from, to));
+}
+
+bool ConnectivityModel::handleResult(const swim::CommandResult& result) {
+    if (result.id != m_commandId || !result.final) {
+        return false;
+    }
+    m_commandId.reset();
+    m_failure = result.ok ? base::Phrase() : result.text.phrase();
+    return true;
+}
+
+void ConnectivityModel::beginMeasurement(swim::CommandId id) {
+    m_previousLinks = std::exchange(m_links, {});
+    clearLinks();
+    m_commandId = id;
+    rebuildDisplayData();
+    Q_EMIT changed();
+}
+
+void ConnectivityModel::abortMeasurement() {
+    if (m_commandId) {
+        m_commandId.reset();
+        Q_EMIT changed();
+    }
+}
+
+void ConnectivityModel::clear() {
+    m_availability.clear();
+    m_unmeasuredNodes = 0;
+    m_names.clear();
+    m_ids.clear();
+    m_previousLinks.clear();
+    m_commandId.reset();
+    clearLinks();
+    rebuildDisplayData();
+    Q_EMIT changed();
+}
+
+void ConnectivityModel::clearLinks() {
+    m_links.clear();
+    m_members.clear();
+    m_order.clear();
+    m_unanswered = 0;
+    m_anomalyByPair.clear();
+    m_sortedAnomalies.clear();
+    m_histogram.clear();
+    m_failure = {};
+}
+
+void ConnectivityModel::rebuildDisplayData() {
+    if (m_order.size() != m_members.size()) {
+        m_order.assign(m_members.begin(), m_members.end());
+        std::sort(m_order.begin(), m_order.end(),
+                  [this](auto a, auto b) { return m_names[a] < m_names[b]; });
+    }
+    std::size_t measured = 0;
+    for (const auto& bucket : m_histogram) {
+        measured += bucket.second;
+    }
+    m_thresholds.clear();
+    std::size_t passed = 0;
+    double minimum = m_histogram.empty()
+                         ? 0
+                         : std::max(kMinThresholdMs,
+                                    kMinThresholdRatio * bucketToRtt(m_histogram.begin()->first));
+    for (const auto& [bucket, count] : m_histogram) {
+        passed += count;
+        while (m_thresholds.size() < kHeatSteps &&
+               passed > (measured - 1) * (m_thresholds.size() + 1) / (kHeatSteps + 1)) {
+            m_thresholds.push_back(std::max(minimum, bucketToRtt(bucket)));
+            minimum = kMinThresholdRatio * m_thresholds.back();
+        }
+    }
+    m_anomalies.clear();
+    for (auto anomaly = m_sortedAnomalies.begin();
+         anomaly != m_sortedAnomalies.end() && m_anomalies.size() < kMaxAnomalies; ++anomaly) {
+        m_anomalies.push_back(*anomaly);
+    }
+}
+
+void ConnectivityModel::updateAnomaly(std::uint32_t from, std::uint32_t to) {
+    if (const auto before = m_anomalyByPair.find(pairKey(from, to));
+        before != m_anomalyByPair.end()) {
+        m_sortedAnomalies.erase(before->second);
+        m_anomalyByPair.erase(before);
+    }
+    const auto findCurrent = [this](std::uint32_t one, std::uint32_t other) {
+        const LinkMeasurement* link = find(one, other);
+        return link && freshness(one, other, *link) == LinkFreshness::Current ? link : nullptr;
+    };
+    const LinkMeasurement* forward = findCurrent(from, to);
+    if (forward == nullptr) {
+        return;
+    }
+    const LinkMeasurement* reverse = findCurrent(to, from);
+    const auto kind = classifyAnomaly(*forward, reverse);
+    // A pair that fails both ways, or one way by what is delivered, is one pair.
+    const bool failsBothWays =
+        kind && reverse != nullptr && reverse->verdict == Verdict::Unreachable;
+    const bool isCanonical =
+        !failsBothWays ||
+        (*kind == LinkAnomaly::OneWay ? forward->delivers == false : m_names[from] < m_names[to]);
+    if (kind && isCanonical) {
+        const LinkAnomaly anomaly{TextFormat::nodeName(m_names[from]),
+                                  TextFormat::nodeName(m_names[to]), *kind};
+        m_anomalyByPair.emplace(pairKey(from, to), anomaly);
+        m_sortedAnomalies.insert(anomaly);
+    }
+}
+
+bool LinkAnomaly::operator<(const LinkAnomaly& other) const {
+    return std::tie(kind, from, to) < std::tie(other.kind, other.from, other.to);
+}
+
+const LinkMeasurement* ConnectivityModel::find(std::uint32_t from, std::uint32_t to) const {
+    const auto found = m_links.find(pairKey(from, to));
+    return found == m_links.end() ? nullptr : &found->second;
+}
+
+QString ConnectivityModel::name(int at) const {
+    return TextFormat::nodeName(m_names[m_order[static_cast<std::size_t>(at)]]);
+}
+
+int ConnectivityModel::indexOf(const QString& name) const {
+    const std::string raw = TextFormat::rawName(name);
+    const auto found = std::lower_bound(m_order.begin(), m_order.end(), raw,
+                                        [this](auto id, const auto& n) { return m_names[id] < n; });
+    return found != m_order.end() && m_names[*found] == raw
+               ? static_cast<int>(found - m_order.begin())
+               : -1;
+}
+
+const LinkMeasurement* ConnectivityModel::link(int from, int to) const {
+    return find(m_order[static_cast<std::size_t>(from)], m_order[static_cast<std::size_t>(to)]);
+}
+
+int ConnectivityModel::heatLevel(double rttMs) const {
+    return static_cast<int>(std::upper_bound(m_thresholds.begin(), m_thresholds.end(), rttMs) -
+                            m_thresholds.begin());
+}
+
+ExportTable ConnectivityModel::exportRows(const QList<int>& from) const {
+    struct Pair {
+        QString from;
+        QString to;
+        LinkMeasurement link;
+    };
+    std::vector<Pair> pairs;
+    for (const int row : from) {
+        for (int to = 0; to < count(); ++to) {
+            if (const LinkMeasurement* measured = link(row, to)) {
+                pairs.push_back({name(row), name(to), *measured});
+            }
+        }
+    }
+    const auto time = [](double milliseconds) {
+        return milliseconds < 0 ? QVariant() : exportNumber(milliseconds);
+    };
+    const std::vector<ExportField<Pair>> fields{
+        {"from", [](const Pair& pair) { return pair.from; }},
+        {"to", [](const Pair& pair) { return pair.to; }},
+        {"reachable",
+         [](const Pair& pair) {
+             const bool tested = pair.link.verdict != Verdict::HelperUnresponsive;
+             return tested ? QVariant(isReachable(pair.link)) : QVariant();
+         }},
+        {"rttMs", [time](const Pair& pair) { return time(pair.link.rttMs); }},
+        {"delivers",
+         [](const Pair& pair) {
+             return pair.link.delivers ? QVariant(*pair.link.delivers) : QVariant();
+         }},
+        {"probeTimeoutMs", [time](const Pair& pair) { return time(pair.link.probeTimeoutMs); }},
+        {"at", [](const Pair& pair) { return exportTime(pair.link.at); }},
+    };
+    return makeExportTable(QStringLiteral("links"), fields, std::move(pairs));
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_connectivity_model.cpp"

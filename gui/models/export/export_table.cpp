@@ -1,0 +1,165 @@
+#include "gui/models/export/export_table.h"
+
+#include <QBuffer>
+#include <QDateTime>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QSaveFile>
+#include <algorithm>
+
+#include "gui/models/common/text_format.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+QJsonValue cellToJson(const QVariant& cell) {
+    return cell.typeId() == QMetaType::QDateTime ? cell.toDateTime().toString(Qt::ISODateWithMs)
+                                                 : QJsonValue::fromVariant(cell);
+}
+
+/// Spreadsheets take a cell that begins so for a formula, whatever blanks stand before it; in East
+/// Asia also where the signs are wide ones.
+bool isFormula(const QString& text) {
+    const auto first = std::find_if(text.begin(), text.end(), [](QChar c) { return !c.isSpace(); });
+    return first != text.end() && QStringView(u"=+-@\uff1d\uff0b\uff0d\uff20").contains(*first);
+}
+
+QString cellToText(const QVariant& cell) {
+    switch (cell.typeId()) {
+        case QMetaType::QString: {
+            const QString text = cell.toString();
+            return isFormula(text) ? QLatin1Char('\'') + text : text;
+        }
+        case QMetaType::Double:
+            return QString::number(cell.toDouble(), 'g', QLocale::FloatingPointShortest);
+        case QMetaType::QStringList:
+            return cell.toStringList().isEmpty()
+                       ? QString()
+                       : QString::fromUtf8(QJsonDocument(cellToJson(cell).toArray())
+                                               .toJson(QJsonDocument::Compact));
+        case QMetaType::QVariantMap:
+            return QString::fromUtf8(
+                QJsonDocument(cellToJson(cell).toObject()).toJson(QJsonDocument::Compact));
+        case QMetaType::QDateTime:
+            return cellToJson(cell).toString();
+        default:
+            return cell.toString();
+    }
+}
+
+QString escapeCsv(QString text) {
+    const bool plain = std::none_of(text.begin(), text.end(), [](QChar c) {
+        return c == QLatin1Char(',') || c == QLatin1Char('"') || c == QLatin1Char('\n') ||
+               c == QLatin1Char('\r');
+    });
+    return plain ? text
+                 : QLatin1Char('"') + text.replace(QLatin1Char('"'), QLatin1String("\"\"")) +
+                       QLatin1Char('"');
+}
+
+QString escapeTsv(QString text) {
+    for (const char special : {'\t', '\n', '\r'}) {
+        text.replace(QLatin1Char(special), QLatin1Char(' '));
+    }
+    return text;
+}
+
+QString formatLine(const QVariantList& cells, QString (*escape)(QString), QLatin1String separator,
+                   QLatin1String end) {
+    QStringList texts;
+    texts.reserve(cells.size());
+    for (const QVariant& cell : cells) {
+        texts << escape(cellToText(cell));
+    }
+    return texts.join(separator) + end;
+}
+
+QVariantList headerCells(const ExportTable& table) {
+    return {table.fields.begin(), table.fields.end()};
+}
+
+}  // namespace
+
+QVariant exportText(const QString& text) {
+    return text.isEmpty() ? QVariant() : text;
+}
+
+QVariant exportTime(qint64 milliseconds) {
+    return milliseconds == 0 ? QVariant() : QDateTime::fromMSecsSinceEpoch(milliseconds).toUTC();
+}
+
+QVariant exportNumber(std::optional<double> value) {
+    return value ? QVariant(static_cast<double>(qRound64(*value * 1000)) / 1000) : QVariant();
+}
+
+QVariant exportPrintable(base::BytesView bytes) {
+    return bytes.empty() || !base::isPrintableUtf8(bytes)
+               ? QVariant()
+               : TextFormat::text(std::string(base::asText(bytes)));
+}
+
+QVariant exportHex(base::BytesView bytes) {
+    return base::isPrintableUtf8(bytes) ? QVariant()
+                                        : QString::fromLatin1(toByteArray(bytes).toHex());
+}
+
+void writeCsv(const ExportTable& table, QIODevice& out) {
+    const auto write = [&out](const QVariantList& cells) {
+        out.write(
+            formatLine(cells, &escapeCsv, QLatin1String(","), QLatin1String("\r\n")).toUtf8());
+    };
+    write(headerCells(table));
+    for (qsizetype row = 0; row < table.count; ++row) {
+        write(table.row(row));
+    }
+}
+
+void writeJson(const ExportTable& table, QIODevice& out) {
+    out.write("[");
+    for (qsizetype row = 0; row < table.count; ++row) {
+        const QVariantList cells = table.row(row);
+        QJsonObject object;
+        for (qsizetype field = 0; field < cells.size(); ++field) {
+            if (cells[field].isValid()) {
+                object.insert(table.fields[field], cellToJson(cells[field]));
+            }
+        }
+        out.write(row == 0 ? "\n" : ",\n");
+        out.write(QJsonDocument(object).toJson(QJsonDocument::Compact));
+    }
+    out.write("\n]\n");
+}
+
+QString toTsv(const ExportTable& table) {
+    const auto line = [](const QVariantList& cells) {
+        return formatLine(cells, &escapeTsv, QLatin1String("\t"), QLatin1String("\n"));
+    };
+    QString text = table.count > 0 ? line(headerCells(table)) : QString();
+    for (qsizetype row = 0; row < table.count; ++row) {
+        text += line(table.row(row));
+    }
+    return text;
+}
+
+QString toJson(const ExportTable& table) {
+    QBuffer buffer;
+    buffer.open(QIODevice::WriteOnly);
+    if (table.count > 0) {
+        writeJson(table, buffer);
+    }
+    return QString::fromUtf8(buffer.data());
+}
+
+QString saveTable(const ExportTable& table, const QString& path) {
+    QSaveFile file(path);
+    if (!file.open(QIODevice::WriteOnly)) {
+        return file.errorString();
+    }
+    const bool json = path.endsWith(QLatin1String(".json"), Qt::CaseInsensitive);
+    json ? writeJson(table, file) : writeCsv(table, file);
+    return file.commit() ? QString() : file.errorString();
+}
+
+}  // namespace swimscope::gui

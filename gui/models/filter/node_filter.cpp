@@ -1,0 +1,408 @@
+#include "gui/models/filter/node_filter.h"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <utility>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/filter/filter_tokens.h"
+#include "gui/models/filter/filter_values.h"
+#include "gui/models/nodes/node_columns.h"
+#include "gui/models/nodes/node_text.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+/// Brackets inside brackets; more than anybody types, less than the stack holds.
+constexpr int kMaxDepth = 50;
+
+using Predicate = NodeFilter::Predicate;
+
+bool contains(const QString& haystack, const QString& needle) {
+    return haystack.contains(needle, Qt::CaseInsensitive);
+}
+
+Predicate makeFreeTextTerm(const QString& value) {
+    return [value](const NodeRecord& record, qint64) {
+        return contains(record.name, value) || contains(record.address, value) ||
+               contains(stateText(record), value) || contains(record.serfStatus, value) ||
+               contains(tagsText(record), value);
+    };
+}
+
+/// Empty when the comparison is none for texts.
+Predicate makeTextTerm(const FilterToken& token,
+                       const std::function<QString(const NodeRecord&)>& read) {
+    const QString value = token.value;
+    if (token.comparison == QLatin1String("~")) {
+        return [=](const NodeRecord& record, qint64) { return contains(read(record), value); };
+    }
+    if (token.comparison == QLatin1String(":") || token.comparison == QLatin1String("=")) {
+        return [=](const NodeRecord& record, qint64) {
+            return read(record).compare(value, Qt::CaseInsensitive) == 0;
+        };
+    }
+    return {};
+}
+
+using NumberReader = std::function<std::optional<double>(const NodeRecord&, qint64)>;
+
+/// Empty when the comparison is none for numbers. A node without the number never matches.
+Predicate makeNumberTerm(const QString& comparison, double value, NumberReader read) {
+    const auto with = [&](auto compare) -> Predicate {
+        return [=](const NodeRecord& record, qint64 now) {
+            const auto number = read(record, now);
+            return number && compare(*number, value);
+        };
+    };
+    if (comparison == QLatin1String(">")) {
+        return with(std::greater<>());
+    }
+    if (comparison == QLatin1String("<")) {
+        return with(std::less<>());
+    }
+    if (comparison == QLatin1String(">=")) {
+        return with(std::greater_equal<>());
+    }
+    if (comparison == QLatin1String("<=")) {
+        return with(std::less_equal<>());
+    }
+    if (comparison == QLatin1String("~")) {
+        return {};
+    }
+    return with(std::equal_to<>());
+}
+
+struct NumberField {
+    const char* name;
+    NumberReader read;
+    /// What a value is likely compared with, and one for an error's sentence.
+    char comparison;
+    const char* example;
+};
+
+std::optional<double> timeSinceLastSeen(const NodeRecord& record, qint64 now) {
+    return record.lastSeen ? std::optional<double>(now - *record.lastSeen) : std::nullopt;
+}
+
+std::optional<double> flaps(const NodeRecord& record, qint64) {
+    return record.memberStatus ? std::optional<double>(record.memberStatus->flaps()) : std::nullopt;
+}
+
+const std::array<NumberField, 6>& numberFields() {
+    static const std::array<NumberField, 6> fields{{
+        {"rtt", [](const NodeRecord& r, qint64) { return displayedRtt(r); }, '>', "rtt>50"},
+        {"loss", [](const NodeRecord& r, qint64) { return displayedLoss(r); }, '>', "loss>50"},
+        {"inc", [](const NodeRecord& r, qint64) -> std::optional<double> { return r.incarnation; },
+         '>', "inc>50"},
+        {"agree", [](const NodeRecord& r, qint64) { return r.agreementPercent(); }, '<',
+         "agree<100"},
+        {"heard", &timeSinceLastSeen, '>', "heard>10s"},
+        {"flaps", &flaps, '>', "flaps>2"},
+    }};
+    return fields;
+}
+
+struct TextField {
+    const char* name;
+    QString (*read)(const NodeRecord&);
+};
+const std::array<TextField, 5> kTextFields{{
+    {"name", [](const NodeRecord& r) { return r.name; }},
+    {"address", [](const NodeRecord& r) { return r.address; }},
+    {"status", [](const NodeRecord& r) { return r.serfStatus; }},
+    {"tags", &tagsText},
+    {"meta", [](const NodeRecord& r) { return TextFormat::metadata(r.meta, 2000); }},
+}};
+
+class Parser {
+public:
+    explicit Parser(std::vector<FilterToken> tokens) : m_tokens(std::move(tokens)) {}
+
+    Predicate run() {
+        Predicate all = parseOr(0);
+        if (m_error.isEmpty() && m_pos < m_tokens.size()) {
+            m_error = FilterText::tr("A closing bracket has no opening one");
+        }
+        return all;
+    }
+    const QString& error() const { return m_error; }
+    bool incomplete() const { return m_incomplete; }
+    bool isTimeDependent() const { return m_timeDependent; }
+
+private:
+    bool nextIs(FilterToken::Kind kind) const {
+        return m_pos < m_tokens.size() && m_tokens[m_pos].kind == kind;
+    }
+
+    Predicate parseOr(int depth) {
+        Predicate left = parseAnd(depth);
+        while (m_error.isEmpty() && nextIs(FilterToken::Kind::Or)) {
+            ++m_pos;
+            left = [a = std::move(left), b = parseAnd(depth)](const NodeRecord& record,
+                                                              qint64 now) {
+                return a(record, now) || b(record, now);
+            };
+        }
+        return left;
+    }
+
+    Predicate parseAnd(int depth) {
+        Predicate left = parseUnary(depth);
+        while (m_error.isEmpty() && m_pos < m_tokens.size() && !nextIs(FilterToken::Kind::Or) &&
+               !nextIs(FilterToken::Kind::Close)) {
+            left = [a = std::move(left), b = parseUnary(depth)](const NodeRecord& record,
+                                                                qint64 now) {
+                return a(record, now) && b(record, now);
+            };
+        }
+        return left;
+    }
+
+    Predicate parseUnary(int depth) {
+        if (depth > kMaxDepth) {
+            return fail(FilterText::tr("Too many brackets or signs inside each other"));
+        }
+        if (m_pos >= m_tokens.size() || nextIs(FilterToken::Kind::Or) ||
+            nextIs(FilterToken::Kind::Close)) {
+            return failIncomplete(FilterText::tr("A term is missing before or after a sign"));
+        }
+        const FilterToken token = m_tokens[m_pos++];
+        if (token.kind == FilterToken::Kind::Not) {
+            return [inner = parseUnary(depth + 1)](const NodeRecord& record, qint64 now) {
+                return !inner(record, now);
+            };
+        }
+        if (token.kind == FilterToken::Kind::Open) {
+            Predicate inner = parseOr(depth + 1);
+            if (m_error.isEmpty() && !nextIs(FilterToken::Kind::Close)) {
+                return failIncomplete(FilterText::tr("A bracket is not closed"));
+            }
+            ++m_pos;
+            return inner;
+        }
+        return parseTerm(token);
+    }
+
+    Predicate parseTerm(const FilterToken& token) {
+        if (token.comparison.isEmpty()) {
+            return makeFreeTextTerm(token.value);
+        }
+        if (token.field == QLatin1String("state")) {
+            return parseState(token);
+        }
+        if (token.field.startsWith(QLatin1String("tag."))) {
+            return parseTag(token);
+        }
+        if (token.field == QLatin1String("zone")) {
+            FilterToken tag = token;
+            tag.field = QStringLiteral("tag.zone");
+            return parseTag(tag);
+        }
+        if (token.field == QLatin1String("accuser")) {
+            return parseSuspectedBy(token);
+        }
+        if (token.field == QLatin1String("agree") && !parseAgreement(token).isEmpty()) {
+            return makeAgreementTerm(parseAgreement(token));
+        }
+        for (const NumberField& field : numberFields()) {
+            if (token.field == QLatin1String(field.name)) {
+                m_timeDependent = m_timeDependent || token.field == QLatin1String("heard");
+                return parseNumber(normalizeComparison(token), field);
+            }
+        }
+        for (const TextField& field : kTextFields) {
+            if (token.field == QLatin1String(field.name)) {
+                return requireValid(token, makeTextTerm(token, field.read));
+            }
+        }
+        return fail(FilterText::tr("“%1” is no field; there are %2")
+                        .arg(token.field, NodeFilter::fields().join(QStringLiteral(", "))));
+    }
+
+    Predicate parseState(const FilterToken& token) {
+        if (token.comparison != QLatin1String(":") && token.comparison != QLatin1String("=")) {
+            return requireValid(token, {});
+        }
+        // Names are English in every translation, so that filters can be passed on.
+        for (const MemberState state : kMemberStates) {
+            const QLatin1String name(memberStateName(state));
+            if (token.value.compare(name, Qt::CaseInsensitive) == 0) {
+                return [state](const NodeRecord& r, qint64) { return r.state() == state; };
+            }
+        }
+        const QString message =
+            FilterText::tr("“%1” is no state; there are %2")
+                .arg(token.value, NodeFilter::states().join(QStringLiteral(", ")));
+        const QStringList states = NodeFilter::states();
+        const bool isPrefix = std::any_of(states.begin(), states.end(), [&](const QString& state) {
+            return state.startsWith(token.value, Qt::CaseInsensitive);
+        });
+        return isPrefix ? failIncomplete(message) : fail(message);
+    }
+
+    Predicate parseTag(const FilterToken& token) {
+        const QString key = token.field.mid(4);
+        return requireValid(
+            token, makeTextTerm(token, [key](const NodeRecord& record) {
+                for (const auto& [name, value] : record.tags) {
+                    if (TextFormat::text(name).compare(key, Qt::CaseInsensitive) == 0) {
+                        return TextFormat::text(value);
+                    }
+                }
+                return QString();
+            }));
+    }
+
+    Predicate parseNumber(const FilterToken& token, const NumberField& field) {
+        const std::optional<double> value = parseFilterNumber(token);
+        if (!value) {
+            const QString message = token.field == QLatin1String("heard")
+                                        ? FilterText::tr("%1 needs a time, such as %2")
+                                        : FilterText::tr("%1 needs a number, such as %2");
+            const QString error = message.arg(token.field, QLatin1String(field.example));
+            return isIncompleteValue(token) ? failIncomplete(error) : fail(error);
+        }
+        return requireValid(token, makeNumberTerm(token.comparison, *value, field.read));
+    }
+
+    /// A value that may still become one: nothing yet behind a colon's sign, or a word's beginning.
+    static bool isIncompleteValue(const FilterToken& token) {
+        const QStringList keywords = NodeFilter::agreementKeywords();
+        return token.value.isEmpty() ||
+               (token.field == QLatin1String("agree") &&
+                std::any_of(keywords.begin(), keywords.end(), [&](const QString& keyword) {
+                    return keyword.startsWith(token.value, Qt::CaseInsensitive);
+                }));
+    }
+
+    /// "all" or "split"; empty when a number is meant.
+    static QString parseAgreement(const FilterToken& token) {
+        const bool isEquality =
+            token.comparison == QLatin1String(":") || token.comparison == QLatin1String("=");
+        const QString keyword = token.value.toLower();
+        return isEquality && NodeFilter::agreementKeywords().contains(keyword) ? keyword
+                                                                               : QString();
+    }
+
+    static Predicate makeAgreementTerm(const QString& keyword) {
+        return [split = keyword == QLatin1String("split")](const NodeRecord& record, qint64) {
+            return record.observerCount() > 0 && record.hasDisagreement() == split;
+        };
+    }
+
+    Predicate parseSuspectedBy(const FilterToken& token) {
+        const QString value = token.value;
+        const bool isSubstring = token.comparison == QLatin1String("~");
+        if (!isSubstring && token.comparison != QLatin1String(":") &&
+            token.comparison != QLatin1String("=")) {
+            return requireValid(token, {});
+        }
+        return [=](const NodeRecord& record, qint64) {
+            return std::any_of(record.suspectedBy.begin(), record.suspectedBy.end(),
+                               [&](const Suspecter& suspecter) {
+                                   return isSubstring ? contains(suspecter.name, value)
+                                                      : suspecter.name.compare(
+                                                            value, Qt::CaseInsensitive) == 0;
+                               });
+        };
+    }
+
+    Predicate requireValid(const FilterToken& token, const Predicate& predicate) {
+        return predicate ? predicate
+                         : fail(FilterText::tr("%1 cannot be compared with %2")
+                                    .arg(token.field, token.comparison));
+    }
+
+    /// An error that the next letters may heal, when nothing follows.
+    Predicate failIncomplete(const QString& error) {
+        m_incomplete = m_incomplete || (m_error.isEmpty() && m_pos >= m_tokens.size());
+        return fail(error);
+    }
+
+    /// The first error stays; the rest would only be its echo.
+    Predicate fail(const QString& error) {
+        if (m_error.isEmpty()) {
+            m_error = error;
+        }
+        return [](const NodeRecord&, qint64) { return true; };
+    }
+
+    std::vector<FilterToken> m_tokens;
+    std::size_t m_pos = 0;
+    QString m_error;
+    bool m_incomplete = false;
+    bool m_timeDependent = false;
+};
+
+/// How a line that ends with a comparison may go on.
+QString errorOrHint(const FilterTokens& tokenized, const QString& text) {
+    const QString normalized = text.trimmed().toLower();
+    const bool expectsState = normalized.endsWith(QLatin1String("state:")) ||
+                              normalized.endsWith(QLatin1String("state="));
+    return tokenized.incomplete && expectsState
+               ? FilterText::tr("The state is one of %1")
+                     .arg(NodeFilter::states().join(QStringLiteral(", ")))
+               : tokenized.error;
+}
+
+}  // namespace
+
+NodeFilter::Parsed NodeFilter::parse(const QString& text) {
+    FilterTokens tokenized = tokenizeFilter(text);
+    if (!tokenized.error.isEmpty() || tokenized.tokens.empty()) {
+        return {NodeFilter(), errorOrHint(tokenized, text), tokenized.incomplete};
+    }
+    Parser parser(std::move(tokenized.tokens));
+    NodeFilter filter;
+    filter.m_predicate = parser.run();
+    filter.m_timeDependent = parser.isTimeDependent();
+    if (!parser.error().isEmpty()) {
+        return {NodeFilter(), parser.error(), parser.incomplete()};
+    }
+    return {std::move(filter), {}, false};
+}
+
+QString NodeFilter::defaultComparison(const QString& field) {
+    for (const NumberField& candidate : numberFields()) {
+        if (field == QLatin1String(candidate.name)) {
+            return QString(QLatin1Char(candidate.comparison));
+        }
+    }
+    return QStringLiteral(":");
+}
+
+QStringList NodeFilter::agreementKeywords() {
+    return {QStringLiteral("all"), QStringLiteral("split")};
+}
+
+QStringList NodeFilter::states() {
+    QStringList keywords;
+    for (const MemberState state : kMemberStates) {
+        keywords << QLatin1String(memberStateName(state));
+    }
+    return keywords;
+}
+
+QStringList NodeFilter::fields() {
+    QStringList names{QStringLiteral("state")};
+    for (const TextField& field : kTextFields) {
+        names.append(QLatin1String(field.name));
+    }
+    for (const NumberField& field : numberFields()) {
+        names.append(QLatin1String(field.name));
+    }
+    names << QStringLiteral("accuser") << QStringLiteral("zone") << QStringLiteral("tag.NAME");
+    return names;
+}
+
+QString nodeFilterTerm(const NodeRecord& record, int column, qint64 now) {
+    const NodeColumn::Text filter = nodeColumn(column).filter;
+    const QString term = filter != nullptr ? filter(record, now) : QString();
+    return !term.isEmpty() && NodeFilter::parse(term).filter.matches(record, now) ? term
+                                                                                  : QString();
+}
+
+}  // namespace swimscope::gui

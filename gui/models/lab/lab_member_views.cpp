@@ -1,0 +1,239 @@
+#include "gui/models/lab/lab_member_views.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/diagnosis/state/member_tracker.h"
+#include "engine/diagnosis/state/partitions.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+/// Named in the details; the matrix shows them all.
+constexpr std::size_t kMaxSuspecters = 16;
+
+using sim::HostId;
+using sim::HostStatus;
+
+/// Who is doubted by whom, by observer and then by subject.
+std::vector<sim::LabReportedState> sortStatesByObserver(const sim::LabFrame& frame) {
+    std::vector<sim::LabReportedState> states = frame.reportedStates == nullptr
+                                                    ? std::vector<sim::LabReportedState>()
+                                                    : *frame.reportedStates;
+    if (frame.externalNodes != nullptr) {
+        states.insert(states.end(), frame.externalNodes->reportedStates.begin(),
+                      frame.externalNodes->reportedStates.end());
+    }
+    std::sort(states.begin(), states.end(),
+              [](const sim::LabReportedState& a, const sim::LabReportedState& b) {
+                  return a.observer != b.observer ? a.observer < b.observer : a.subject < b.subject;
+              });
+    return states;
+}
+
+poller::ReportedState toReportedState(swim::State state) {
+    switch (state) {
+        case swim::State::Alive:
+            return poller::ReportedState::Alive;
+        case swim::State::Suspect:
+            return poller::ReportedState::Suspect;
+        case swim::State::Dead:
+            return poller::ReportedState::Dead;
+        case swim::State::Left:
+            break;
+    }
+    return poller::ReportedState::Left;
+}
+
+/// Our own nodes are looked into with every frame; a guest is asked now and then.
+base::Instant answeredAt(const sim::LabFrame& frame, HostId observer) {
+    const bool polled =
+        frame.externalNodes != nullptr && frame.externalNodes->lastPolled.contains(observer);
+    return polled ? frame.externalNodes->lastPolled.at(observer) : frame.now;
+}
+
+/// Whoever left and is forgotten is not looked for any more.
+bool isObserved(const sim::LabNode& node) {
+    const bool listed = node.stateCounts[static_cast<std::size_t>(swim::State::Left)] > 0;
+    return node.truth != HostStatus::NotStarted &&
+           (node.verdict.verdict != diagnosis::Verdict::Left || listed);
+}
+
+/// How many say what the verdict says. Whoever has forgotten a member takes it for gone.
+void countVotes(const diagnosis::ViewMatrix& matrix, std::size_t row,
+                diagnosis::NodeEvaluation& member) {
+    for (std::size_t observer = 0; observer < matrix.observers().size(); ++observer) {
+        const poller::ViewRow* entry = matrix.row(row, observer);
+        const bool alive = entry != nullptr && entry->state == poller::ReportedState::Alive;
+        const bool suspect = entry != nullptr && entry->state == poller::ReportedState::Suspect;
+        const bool agrees = member.verdict() == diagnosis::Verdict::Alive     ? alive
+                            : member.verdict() == diagnosis::Verdict::Suspect ? suspect
+                                                                              : !alive && !suspect;
+        member.agreeing += agrees ? 1 : 0;
+        const bool suspects =
+            suspect || (entry != nullptr && entry->state == poller::ReportedState::Dead);
+        if (suspects && member.suspectedBy.size() < kMaxSuspecters) {
+            member.suspectedBy.push_back(matrix.observers()[observer]);
+        }
+    }
+    member.voters = static_cast<std::uint32_t>(matrix.observers().size());
+}
+
+}  // namespace
+
+bool LabMemberViews::isObserver(const sim::LabFrame& frame, const sim::LabNode& node) {
+    if (node.external) {
+        return frame.externalNodes != nullptr && frame.externalNodes->lastPolled.contains(node.id);
+    }
+    switch (node.truth) {
+        case HostStatus::NotStarted:
+        case HostStatus::Killed:
+        case HostStatus::Left:
+            return false;
+        case HostStatus::Running:
+        case HostStatus::Paused:
+        case HostStatus::Slow:
+        case HostStatus::Isolated:
+            break;
+    }
+    return true;
+}
+
+LabMemberViews::Selection LabMemberViews::selectNodes(const sim::LabFrame& frame) const {
+    const bool all = frame.nodes.size() <= kMaxNodes;
+    std::vector<bool> dissents(frame.nodes.size() + 1, false);
+    std::vector<bool> disputed(frame.nodes.size() + 1, false);
+    if (!all && frame.reportedStates != nullptr) {
+        for (const sim::LabReportedState& entry : *frame.reportedStates) {
+            dissents[entry.observer] = true;
+            disputed[entry.subject] = true;
+        }
+    }
+    Selection selection;
+    std::vector<HostId> agreeing;
+    for (const sim::LabNode& node : frame.nodes) {
+        if (isObserver(frame, node)) {
+            (all || dissents[node.id] ? selection.observers : agreeing).push_back(node.id);
+        }
+        if (isObserved(node) && (all || disputed[node.id])) {
+            selection.observed.push_back(node.id);
+        }
+    }
+    selection.observers.insert(selection.observers.end(), agreeing.begin(), agreeing.end());
+    selection.observers.resize(std::min(selection.observers.size(), kMaxNodes));
+    selection.observed.resize(std::min(selection.observed.size(), kMaxNodes));
+    std::sort(selection.observers.begin(), selection.observers.end());
+    return selection;
+}
+
+void LabMemberViews::resetIfNeeded(const sim::LabFrame& frame, const Selection& selection) {
+    const bool observerRemoved =
+        !std::includes(selection.observers.begin(), selection.observers.end(), m_observers.begin(),
+                       m_observers.end());
+    if (observerRemoved || frame.branch != m_branch || frame.now < m_now) {
+        m_matrix = diagnosis::ViewMatrix();
+    }
+    m_observers = selection.observers;
+    m_branch = frame.branch;
+    m_now = frame.now;
+}
+
+void LabMemberViews::updateIdentities(const sim::LabFrame& frame) {
+    if (frame.identities == m_identities && m_records.size() == frame.nodes.size()) {
+        return;
+    }
+    m_identities = frame.identities;
+    m_records.clear();
+    for (std::size_t i = 0; i < frame.nodes.size(); ++i) {
+        wire::IdentityView record;
+        if (m_identities != nullptr && i < m_identities->size()) {
+            record.name = (*m_identities)[i].name;
+            record.address = (*m_identities)[i].address;
+        }
+        m_records.push_back(wire::Identity::create(record));
+    }
+}
+
+void LabMemberViews::updateViews(const sim::LabFrame& frame, const Selection& selection) {
+    const std::vector<sim::LabReportedState> states = sortStatesByObserver(frame);
+    // Tables are by name.
+    std::vector<std::pair<wire::IdentityRef, HostId>> records;
+    for (const HostId host : selection.observed) {
+        records.emplace_back(identityFor(host), host);
+    }
+    std::sort(records.begin(), records.end(),
+              [](const auto& a, const auto& b) { return a.first->name() < b.first->name(); });
+    auto entry = states.begin();
+    std::vector<std::optional<swim::State>> reported(frame.nodes.size() + 1);
+    for (const HostId observer : selection.observers) {
+        std::fill(reported.begin(), reported.end(), swim::State::Alive);
+        while (entry != states.end() && entry->observer < observer) {
+            ++entry;
+        }
+        for (; entry != states.end() && entry->observer == observer; ++entry) {
+            reported[entry->subject] = entry->state;
+        }
+        auto view = std::make_shared<poller::MemberView>();
+        view->observer = identityFor(observer)->name();
+        view->requestedAt = answeredAt(frame, observer);
+        view->receivedAt = view->requestedAt;
+        for (const auto& [record, host] : records) {
+            if (reported[host]) {
+                view->rows.edit().push_back({record, frame.nodes[sim::indexOf(host)].incarnation,
+                                             toReportedState(*reported[host])});
+            }
+        }
+        m_matrix.updateView(std::move(view));
+    }
+}
+
+diagnosis::ClusterStatusRef LabMemberViews::buildStatus(const sim::LabFrame& frame,
+                                                        const Selection& selection) const {
+    auto status = std::make_shared<diagnosis::ClusterStatus>();
+    status->at = frame.now;
+    status->matrix = m_matrix;
+    status->matrix.computeSummaries();
+    const auto unknown = base::Ref<diagnosis::NodeEvaluation>::make();
+    for (const std::string_view name : m_matrix.members()) {
+        status->members.append({wire::Identity::create({name}), unknown});
+    }
+    for (const HostId host : selection.observed) {
+        const sim::LabNode& node = frame.nodes[sim::indexOf(host)];
+        const auto row = m_matrix.findMember(identityFor(host)->name());
+        if (row) {
+            diagnosis::NodeEvaluation member;
+            member.hasRecord = true;
+            member.incarnation = node.incarnation;
+            member.nodeVerdict = node.verdict;
+            countVotes(m_matrix, *row, member);
+            status->members.edit(*row) = {identityFor(host), std::move(member)};
+        }
+    }
+    const diagnosis::ReachabilityTracker none;
+    const diagnosis::MemberTracker history(status->members);
+    const diagnosis::ClusterSnapshot context(frame.now, status->matrix, history, none, {});
+    const diagnosis::Partitions partitions(context);
+    if (partitions.isPartitioned()) {
+        for (const auto& group : partitions.groups()) {
+            status->partitions.push_back(context.responderNames(group));
+        }
+    }
+    return status;
+}
+
+std::shared_ptr<const MemberViewsSnapshot> LabMemberViews::buildSnapshot(
+    const sim::LabFrame& frame, std::chrono::system_clock::time_point wall) {
+    const Selection selection = selectNodes(frame);
+    resetIfNeeded(frame, selection);
+    updateIdentities(frame);
+    updateViews(frame, selection);
+    const auto now = std::chrono::duration_cast<std::chrono::milliseconds>(wall.time_since_epoch());
+    auto snapshot =
+        buildMemberViewsSnapshot(buildStatus(frame, selection), {frame.now, now.count()});
+    snapshot->nodes = frame.nodes.size();
+    snapshot->isTruncated = frame.nodes.size() > kMaxNodes || frame.statesTruncated;
+    return snapshot;
+}
+
+}  // namespace swimscope::gui

@@ -1,0 +1,345 @@
+#include "gui/models/logs/event_log_model.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/logs/event_text.h"
+#include "gui/models/logs/filtered_log.h"
+#include "gui/models/nodes/node_store.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+/// A line older than this takes no repetitions in, so that the log still tells when they came.
+constexpr qint64 kMergeWindowMs = 60000;
+
+/// News goes round in less; what the members say together later than this is another event.
+constexpr qint64 kDuplicateWindowMs = 30000;
+
+bool isWithinDuplicateWindow(qint64 loggedAt, const events::EventRecord& report) {
+    return wallTime(report) - loggedAt <= kDuplicateWindowMs;
+}
+
+const char* severityName(EventLogModel::Severity severity) {
+    switch (severity) {
+        case EventLogModel::Info:
+            return "info";
+        case EventLogModel::Notice:
+            return "notice";
+        case EventLogModel::Warning:
+            return "warning";
+        case EventLogModel::Error:
+            break;
+    }
+    return "error";
+}
+
+/// Simulated time is told in seconds, as `swimscope-node simulate` does.
+std::vector<ExportField<EventLine>> eventFields(bool simulated) {
+    return {
+        {"at",
+         [simulated](const EventLine& line) {
+             return simulated ? exportNumber(base::toSeconds(line.instant.time_since_epoch()))
+                              : exportTime(line.at);
+         }},
+        {"severity", [](const EventLine& line) { return severityName(line.severity); }},
+        {"kind", [](const EventLine& line) { return line.kind; }},
+        {"node", [](const EventLine& line) { return exportText(line.node); }},
+        {"state",
+         [](const EventLine& line) {
+             return line.state ? QVariant(swim::stateName(*line.state)) : QVariant();
+         }},
+        {"text", [](const EventLine& line) { return line.detail; }},
+        {"source", [](const EventLine& line) { return line.source; }},
+        {"times",
+         [](const EventLine& line) {
+             return line.repeatCount > 1 ? QVariant(line.repeatCount) : QVariant();
+         }},
+        {"last", [](const EventLine& line) { return exportTime(line.lastAt); }},
+    };
+}
+
+}  // namespace
+
+EventLogModel::EventLogModel(QObject* parent) : QAbstractTableModel(parent) {
+    m_log = std::make_unique<FilteredLog<EventLine>>(
+        static_cast<std::size_t>(kMaxRows), kMaxBytes,
+        FilteredLog<EventLine>::Hooks{
+            [this](int first, int last) { beginInsertRows({}, first, last); },
+            [this] { endInsertRows(); },
+            [this](int first, int last) { beginRemoveRows({}, first, last); },
+            [this] { endRemoveRows(); }});
+}
+
+EventLogModel::~EventLogModel() = default;
+
+int EventLogModel::rowCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : m_log->rowCount();
+}
+
+int EventLogModel::columnCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : ColumnCount;
+}
+
+QVariant EventLogModel::data(const QModelIndex& index, int role) const {
+    if (!checkIndex(index, CheckIndexOption::IndexIsValid)) {
+        return {};
+    }
+    const EventLine& line = m_log->at(index.row());
+    switch (role) {
+        case SeverityRole:
+            return line.severity;
+        case NodeNameRole:
+            return line.node;
+        case MembersRole:
+            return line.members();
+        case TimeRole:
+            return line.at;
+        case StateRole:
+            return line.state ? QVariant(static_cast<int>(*line.state)) : QVariant();
+        case GroupRole:
+            return line.group;
+        case NumberRole:
+            return QVariant::fromValue<quint64>(m_log->numberAt(index.row()));
+        case Qt::ToolTipRole:
+            return TextFormat::toolTip(index.column() == Node   ? line.node
+                                       : index.column() != Time ? line.detail
+                                       : m_simulated            ? formatTime(line)
+                                                                : TextFormat::dateAndTime(line.at));
+        case FilterRole:
+            // How often it came again is no part of what is searched.
+            return index.column() == Detail ? line.detail
+                   : index.column() == Node ? line.members().value(0)
+                                            : index.data();
+        case Qt::DisplayRole:
+            break;
+        default:
+            return {};
+    }
+    switch (index.column()) {
+        case Time:
+            return formatTime(line);
+        case Kind:
+            return line.kind;
+        case Node:
+            return line.node;
+        case Detail:
+            return line.detailWithCount();
+        case Source:
+            return line.source;
+    }
+    return {};
+}
+
+QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int role) const {
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
+        return {};
+    }
+    switch (section) {
+        case Time:
+            return tr("Time");
+        case Kind:
+            return tr("Kind");
+        case Node:
+            return tr("Node");
+        case Detail:
+            return tr("Detail");
+        case Source:
+            return tr("Source");
+    }
+    return {};
+}
+
+/// Of a simulation the seconds of its own time, which the lab's views show too.
+QString EventLogModel::formatTime(const EventLine& line) const {
+    return m_simulated ? TextFormat::seconds(line.instant)
+                       : TextFormat::dayPrefix(line.at) +
+                             TextFormat::timeOfDay(line.at, /*withMilliseconds=*/true);
+}
+
+void EventLogModel::setObserverNames(ObserverNames names) {
+    m_observerNames = std::move(names);
+}
+
+void EventLogModel::handleViewpointChange(const events::ViewpointChanged& change,
+                                          std::vector<EventLine>& batch) {
+    m_inLab = true;
+    m_simulated = change.simulated;
+    m_localName = change.name.empty() ? QString() : TextFormat::nodeName(change.name);
+    m_repeatGroups.clear();
+    m_log->append(std::exchange(batch, {}));
+    m_log->dropNewest([&](const EventLine& line) { return line.instant >= change.undoneFrom; });
+}
+
+QString EventLogModel::reporterName(const events::EventRecord& report) const {
+    return report.observer == 0 ? m_localName
+           : m_observerNames    ? m_observerNames(report.observer)
+                                : QString();
+}
+
+void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
+    std::vector<EventLine> lines;
+    std::vector<EventLine> late;
+    std::erase_if(m_localStateTimes, [&](const auto& entry) {
+        return !reports.empty() && !isWithinDuplicateWindow(entry.second, reports.front());
+    });
+    for (const events::EventRecord& report : reports) {
+        if (const auto* change = std::get_if<events::ViewpointChanged>(&report.event)) {
+            handleViewpointChange(*change, lines);
+        }
+        if (const auto* started = std::get_if<events::SessionStarted>(&report.event)) {
+            m_localName = report.observer == 0 ? TextFormat::nodeName(started->name) : m_localName;
+        }
+        if (report.observer != 0 && !m_inLab) {
+            continue;
+        }
+        auto line = makeEventLine(report, reporterName(report), report.observer != 0);
+        if (!line || isDuplicate(report, *line) ||
+            (line->isMergeable && mergeRepeated(*line, lines))) {
+            continue;
+        }
+        (line->instant < report.instant ? late : lines).push_back(std::move(*line));
+    }
+    m_log->append(std::move(lines));
+    // What was only concluded later still stands where it happened.
+    const auto isLater = [](const EventLine& a, const EventLine& b) {
+        return a.instant > b.instant;
+    };
+    std::stable_sort(late.begin(), late.end(),
+                     [&](const EventLine& a, const EventLine& b) { return isLater(b, a); });
+    m_log->insert(std::move(late), isLater);
+    for (const std::uint64_t number : std::exchange(m_updatedLines, {})) {
+        emitLineChanged(number);
+    }
+}
+
+bool EventLogModel::isDuplicate(const events::EventRecord& report, const EventLine& line) {
+    if (!line.state) {
+        return false;
+    }
+    const std::pair key(line.node, *line.state);
+    if (!std::holds_alternative<diagnosis::Change>(report.event)) {
+        m_localStateTimes[key] = line.at;
+        return false;
+    }
+    const auto logged = m_localStateTimes.find(key);
+    return logged != m_localStateTimes.end() && isWithinDuplicateWindow(logged->second, report);
+}
+
+bool EventLogModel::mergeRepeated(EventLine& line, std::vector<EventLine>& batch) {
+    std::erase_if(m_repeatGroups,
+                  [&](const auto& entry) { return line.at - entry.second.since > kMergeWindowMs; });
+    auto found = m_repeatGroups.find({line.source, line.detail});
+    if (found == m_repeatGroups.end() && m_repeatGroups.size() >= kMaxRepeatGroups) {
+        line.convertToOverflowLine();
+        found = m_repeatGroups.find({line.source, line.detail});
+    }
+    const RepeatGroup first{m_log->nextNumber(batch.size()), line.at, batch.size()};
+    if (found == m_repeatGroups.end()) {
+        m_repeatGroups[{line.source, line.detail}] = first;
+        return false;
+    }
+    const auto [number, since, batchIndex] = found->second;
+    const bool isInBatch = number >= m_log->nextNumber();
+    EventLine* earlier = isInBatch ? &batch[batchIndex] : m_log->find(number);
+    if (earlier == nullptr) {
+        found->second = first;
+        return false;
+    }
+    ++earlier->repeatCount;
+    earlier->lastAt = line.at;
+    if (!isInBatch) {
+        m_updatedLines.insert(number);
+    }
+    return true;
+}
+
+void EventLogModel::emitLineChanged(std::uint64_t number) {
+    const int row = m_log->rowOf(number);
+    if (row >= 0) {
+        Q_EMIT dataChanged(index(row, Detail), index(row, Detail));
+    }
+}
+
+void EventLogModel::clear() {
+    beginResetModel();
+    m_log->clear();
+    m_inLab = false;
+    m_simulated = false;
+    m_repeatGroups.clear();
+    m_localStateTimes.clear();
+    endResetModel();
+}
+
+void EventLogModel::retranslate() {
+    m_repeatGroups.clear();
+    m_log->updateAll([](EventLine& line) { line.retranslate(); });
+    const int rows = rowCount();
+    if (!m_filter.isEmpty()) {
+        reapplyFilter();
+    } else if (rows > 0) {
+        Q_EMIT dataChanged(index(0, 0), index(rows - 1, ColumnCount - 1));
+    }
+    Q_EMIT headerDataChanged(Qt::Horizontal, 0, ColumnCount - 1);
+}
+
+void EventLogModel::setFilter(const QString& text) {
+    const QString filter = text.trimmed();
+    if (filter != m_filter) {
+        m_filter = filter;
+        reapplyFilter();
+    }
+}
+
+void EventLogModel::setGroup(Group group) {
+    if (group != m_group) {
+        m_group = group;
+        reapplyFilter();
+    }
+}
+
+void EventLogModel::reapplyFilter() {
+    const bool all = m_filter.isEmpty() && m_group == All;
+    beginResetModel();
+    m_log->setFilter(all ? FilteredLog<EventLine>::Predicate()
+                         : [this](const EventLine& line) { return matches(line); });
+    endResetModel();
+}
+
+int EventLogModel::totalCount() const {
+    return static_cast<int>(m_log->size());
+}
+
+bool EventLogModel::hasDroppedLines() const {
+    return m_log->hasDroppedLines();
+}
+
+int EventLogModel::rowOf(quint64 number) const {
+    return m_log->rowOf(number);
+}
+
+ExportTable EventLogModel::exportRows(const QList<int>& rows) const {
+    std::vector<EventLine> lines;
+    lines.reserve(static_cast<std::size_t>(rows.size()));
+    for (const int row : rows) {
+        lines.push_back(m_log->at(row));
+    }
+    return makeExportTable(QStringLiteral("events"), eventFields(m_simulated), std::move(lines));
+}
+
+bool EventLogModel::matches(const EventLine& line) const {
+    const auto has = [&](const QString& text) {
+        return text.contains(m_filter, Qt::CaseInsensitive);
+    };
+    if (m_group != All && line.group != m_group) {
+        return false;
+    }
+    return has(line.detail) || has(line.node) || has(line.kind) || has(line.source) ||
+           has(formatTime(line));
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_event_log_model.cpp"

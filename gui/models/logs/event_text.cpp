@@ -1,0 +1,474 @@
+#include "gui/models/logs/event_text.h"
+
+#include <QCoreApplication>
+#include <QLocale>
+#include <algorithm>
+
+#include "engine/apps/app_protocol.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
+#include "gui/models/logs/change_text.h"
+#include "gui/models/nodes/node_store.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+constexpr int kEventPreviewChars = 120;
+/// More bytes than any preview shows.
+constexpr std::size_t kMaxStoredPayloadBytes = 4 * kEventPreviewChars;
+
+void truncatePayload(base::Bytes& payload, std::size_t& omitted) {
+    if (payload.size() > kMaxStoredPayloadBytes) {
+        omitted += payload.size() - kMaxStoredPayloadBytes;
+        payload.resize(kMaxStoredPayloadBytes);
+        payload.shrink_to_fit();
+    }
+}
+
+std::size_t payloadSize(const events::EventRecord& report) {
+    const auto* event = std::get_if<apps::AppEvent>(&report.event);
+    const auto* message = event != nullptr ? std::get_if<apps::AppMessage>(event) : nullptr;
+    const auto* user = event != nullptr ? std::get_if<apps::UserEvent>(event) : nullptr;
+    return message != nullptr ? message->bytes.size() : user != nullptr ? user->payload.size() : 0;
+}
+
+std::shared_ptr<const events::EventRecord> makeTrimmedCopy(events::EventRecord report) {
+    if (auto* message = std::get_if<apps::AppEvent>(&report.event)) {
+        if (auto* bytes = std::get_if<apps::AppMessage>(message)) {
+            truncatePayload(bytes->bytes, bytes->omitted);
+        } else if (auto* user = std::get_if<apps::UserEvent>(message)) {
+            truncatePayload(user->payload, user->omitted);
+        }
+    } else if (auto* pollerEvent = std::get_if<poller::PollerEvent>(&report.event)) {
+        if (auto* gossip = std::get_if<poller::GossipReceived>(pollerEvent)) {
+            gossip->bytes.resize(std::min(gossip->bytes.size(), kMaxStoredPayloadBytes));
+        }
+    } else if (auto* listing = std::get_if<events::MemberListing>(&report.event)) {
+        listing->members.clear();
+    }
+    return std::make_shared<const events::EventRecord>(std::move(report));
+}
+
+QString text(const std::string& raw) {
+    return TextFormat::text(raw);
+}
+
+QString displayName(std::string_view raw) {
+    return TextFormat::nodeName(raw);
+}
+
+QString text(const base::Endpoint& endpoint) {
+    return TextFormat::text(endpoint.toString());
+}
+
+/// One overload per event; those without one have no line. It is one class because each kind of
+/// event needs its overload.
+class EventLineBuilder {
+    Q_DECLARE_TR_FUNCTIONS(EventText)
+
+public:
+    EventLineBuilder(const events::EventRecord& report, const QString& reporter, bool showReporter)
+        : m_record(report), m_reporter(reporter) {
+        m_line.at = wallTime(report);
+        m_line.instant = report.instant;
+        m_line.reporter = reporter;
+        m_line.showReporter = showReporter;
+    }
+
+    static QString formatRepeated(const EventLine& setLine) {
+        return tr("%1 (%2 times, last at %3)")
+            .arg(setLine.detail, TextFormat::number(setLine.repeatCount),
+                 TextFormat::timeOfDay(setLine.lastAt));
+    }
+    static void setOverflowText(EventLine& setLine) {
+        setLine.kind = tr("rejected");
+        setLine.source = tr("many addresses");
+        setLine.detail = tr("Refused for many reasons; there are too many to tell them apart");
+    }
+
+    std::optional<EventLine> build() {
+        const bool hasLine =
+            std::visit([&](const auto& event) { return handle(event); }, m_record.event);
+        return hasLine ? std::optional<EventLine>(std::move(m_line)) : std::nullopt;
+    }
+
+private:
+    using Log = EventLogModel;
+
+    template <typename T>
+    bool handle(const T&) {
+        return false;
+    }
+    bool handle(const swim::Event& event) {
+        return std::visit([&](const auto& inner) { return handle(inner); }, event) &&
+               prependReporter();
+    }
+    bool prependReporter() {
+        if (m_line.showReporter && !m_reporter.isEmpty()) {
+            m_line.source =
+                tr("%1, %2", "who tells, and whence it knows").arg(m_reporter, m_line.source);
+        }
+        return true;
+    }
+    bool handle(const poller::PollerEvent& event) {
+        return std::visit([&](const auto& inner) { return handle(inner); }, event);
+    }
+    bool handle(const poller::FetchFailed& event) {
+        // Whoever has left or died is asked to be sure, and its silence is no news.
+        if (event.presumedDown) {
+            return false;
+        }
+        m_line.isMergeable = true;
+        return setLine(tr("unanswered"), displayName(event.name), Log::Warning, text(event.address),
+                       engineText(event.reason));
+    }
+    bool handle(const poller::GossipReceived& event) {
+        if (!event.isFirst) {
+            return false;
+        }
+        const QString source = tr("heard from %1").arg(displayName(event.sender));
+        const QString incarnation = TextFormat::number(event.incarnation);
+        switch (event.kind) {
+            case poller::GossipKind::Alive:
+                return setLine(tr("join"), displayName(event.node), Log::Info, source,
+                               tr("Said to be alive, incarnation %1").arg(incarnation));
+            case poller::GossipKind::Suspect:
+                return setLine(tr("suspect"), displayName(event.node), Log::Warning, source,
+                               tr("%1 suspects it at incarnation %2")
+                                   .arg(displayName(event.from), incarnation));
+            case poller::GossipKind::Dead:
+                return event.from == event.node
+                           ? setLine(tr("leave"), displayName(event.node), Log::Info, source,
+                                     tr("Left on its own"))
+                           : setLine(tr("dead"), displayName(event.node), Log::Warning, source,
+                                     tr("Declared dead by %1").arg(displayName(event.from)));
+            case poller::GossipKind::User:
+                break;
+        }
+        return setLine(tr("message"), {}, Log::Info, source,
+                       TextFormat::preview(event.bytes, kEventPreviewChars));
+    }
+    bool handle(const apps::AppEvent& event) {
+        return std::visit([&](const auto& inner) { return handle(inner); }, event) &&
+               prependReporter();
+    }
+
+    bool handle(const swim::Joined& event) {
+        return setMemberLine(
+            event.member, tr("join"), Log::Info, localSource(),
+            tr("%1 is alive at %2, incarnation %3")
+                .arg(displayName(event.member.name()), text(event.member.identity->address()),
+                     TextFormat::number(event.member.incarnation)));
+    }
+    bool handle(const swim::Suspected& event) {
+        return setMemberLine(event.member, tr("suspect"), Log::Warning, gossipSource(event.from),
+                             tr("Suspected by %1; declared dead in %2 unless it refutes")
+                                 .arg(displayName(event.from), formatTimeUntil(event.deadline)));
+    }
+    bool handle(const swim::SuspicionConfirmed& event) {
+        return setMemberLine(
+            event.member, tr("confirm"), Log::Notice, gossipSource(event.from),
+            tr("%1 suspects it too (confirmation %2); declared dead in %3")
+                .arg(displayName(event.from), TextFormat::number(event.confirmations),
+                     formatTimeUntil(event.deadline)));
+    }
+    bool handle(const swim::Refuted& event) {
+        return setMemberLine(event.member, tr("refute"), Log::Notice, localSource(),
+                             tr("Answered the suspicion with incarnation %1")
+                                 .arg(TextFormat::number(event.member.incarnation)));
+    }
+    bool handle(const swim::Died& event) {
+        return setMemberLine(event.member, tr("dead"), Log::Warning, gossipSource(event.from),
+                             event.from.empty()
+                                 ? tr("Declared dead")
+                                 : tr("Declared dead by %1").arg(displayName(event.from)));
+    }
+    bool handle(const swim::Left& event) {
+        return setMemberLine(event.member, tr("leave"), Log::Info, localSource(),
+                             tr("Left on its own"));
+    }
+    bool handle(const swim::Updated& event) {
+        const auto tags = apps::readTags(event.member.identity->meta());
+        const QString metaText =
+            tags.empty() ? TextFormat::metadata(event.member.identity->meta(), kEventPreviewChars)
+                         : TextFormat::tags(tags);
+        setMemberLine(event.member, tr("update"), Log::Info, localSource(),
+                      metaText.isEmpty() ? tr("Has no metadata any more")
+                                         : tr("Metadata is now: %1").arg(metaText));
+        m_line.state.reset();
+        return true;
+    }
+    bool handle(const swim::Conflict& event) {
+        setMemberLine(event.existing, tr("conflict"), Log::Error, localSource(),
+                      tr("%1 claims this name, which belongs to %2")
+                          .arg(text(event.other), text(event.existing.identity->address())));
+        m_line.state.reset();
+        return true;
+    }
+    bool handle(const swim::Reaped& event) {
+        return setLine(tr("forget"), displayName(event.name), Log::Info, localSource(),
+                       tr("Our member has forgotten it"));
+    }
+    bool handle(const swim::SelfRefuted& event) {
+        if (event.incarnation == 0) {
+            return setLine(
+                tr("accused"), m_reporter, Log::Error, gossipSource(event.suspectedBy),
+                event.suspectedBy.empty()
+                    ? tr("Somebody speaks for us at the highest incarnation there is: what "
+                         "we say of ourselves is not heard")
+                    : tr("%1 accused us at the highest incarnation there is: no refutation "
+                         "is possible")
+                          .arg(displayName(event.suspectedBy)));
+        }
+        return setLine(
+            tr("accused"), m_reporter, Log::Notice, gossipSource(event.suspectedBy),
+            event.suspectedBy.empty()
+                ? tr("We were accused and answered with incarnation %1")
+                      .arg(TextFormat::number(event.incarnation))
+                : tr("%1 accused us; we answered with incarnation %2")
+                      .arg(displayName(event.suspectedBy), TextFormat::number(event.incarnation)));
+    }
+    bool handle(const swim::NameTaken& event) {
+        if (event.holder == base::Endpoint{}) {
+            return setLine(tr("conflict"), m_reporter, Log::Notice, localSource(),
+                           tr("Our name is ours"));
+        }
+        return setLine(tr("conflict"), m_reporter, Log::Error, localSource(),
+                       tr("Peers still hold our name for %1; they must forget it before we are in")
+                           .arg(text(event.holder)));
+    }
+    bool handle(const swim::ProbeFailed& event) {
+        const QString detail = event.nacksExpected == 0
+                                   ? tr("No answer to our probe")
+                                   : tr("No answer to our probe; %1 of %2 helpers reported back")
+                                         .arg(TextFormat::number(event.nacksReceived),
+                                              TextFormat::number(event.nacksExpected));
+        return setLine(tr("probe"), displayName(event.node), Log::Notice, tr("own probe"), detail);
+    }
+    bool handle(const swim::UdpBlocked& event) {
+        return setLine(tr("probe"), displayName(event.node), Log::Warning, tr("own probe"),
+                       tr("Answered over TCP only: UDP may be blocked between us"));
+    }
+    bool handle(const swim::HealthChanged& event) {
+        return setLine(tr("health"), m_reporter, event.score == 0 ? Log::Info : Log::Notice,
+                       localSource(),
+                       event.score == 0 ? tr("Our health score is 0, healthy")
+                                        : tr("Our health score is %1: probes wait longer")
+                                              .arg(TextFormat::number(event.score)));
+    }
+    bool handle(const swim::PushPullDone& event) {
+        // Who brings no member only reads our table, as often as it likes.
+        if (!event.initiated && !event.join && event.nodes == 0) {
+            return false;
+        }
+        const QString detail = event.join
+                                   ? tr("Joined through %1, which knows %n node(s)", nullptr,
+                                        static_cast<int>(event.nodes))
+                                   : tr("Exchanged full state with %1, which knows %n node(s)",
+                                        nullptr, static_cast<int>(event.nodes));
+        return setLine(tr("push/pull"), {}, Log::Info, text(event.peer),
+                       detail.arg(text(event.peer)));
+    }
+    bool handle(const swim::Rejected& event) {
+        m_line.isMergeable = true;
+        return setLine(tr("rejected"), {}, Log::Warning, text(event.from),
+                       engineText(event.reason));
+    }
+    bool handle(const swim::CommandResult& event) {
+        return event.final && !event.ok &&
+               setLine(tr("command"), {}, Log::Warning, tr("own command"),
+                       engineText(event.text.phrase()));
+    }
+
+    bool handle(const apps::AppMessage& event) {
+        const QString sender = event.sender.empty() ? text(event.from) : displayName(event.sender);
+        const QString kindText = event.kind.empty() ? tr("message") : text(event.kind);
+        m_line.isMergeable = event.bytes.empty() && event.omitted == 0;
+        return setLine(
+            tr("message"), displayName(event.sender), Log::Info, sender,
+            tr("%1, %2: %3")
+                .arg(kindText,
+                     TextFormat::size(std::ssize(event.bytes) + static_cast<qint64>(event.omitted)),
+                     TextFormat::preview(event.bytes, kEventPreviewChars)));
+    }
+    bool handle(const apps::UserEvent& event) {
+        const QString content = tr("%1: %2").arg(
+            text(event.name), TextFormat::preview(event.payload, kEventPreviewChars));
+        return setLine(tr("user event"), {}, Log::Info, tr("gossip"),
+                       event.historical ? tr("%1 (from before we came)").arg(content) : content);
+    }
+    bool handle(const apps::QueryReceived& event) {
+        return setLine(tr("query"), displayName(event.from), Log::Info, tr("gossip"),
+                       tr("%1: %2").arg(text(event.name), text(event.summary)));
+    }
+    bool handle(const apps::StatusChanged& event) {
+        const bool failed = event.status == "failed";
+        return setLine(tr("status"), displayName(event.node), failed ? Log::Notice : Log::Info,
+                       tr("Serf"), tr("Serf calls it %1").arg(text(event.status)));
+    }
+
+    bool handle(const events::SessionStarted& event) {
+        return setLine(tr("session"), displayName(event.name), Log::Info, tr("session"),
+                       tr("Started at %1").arg(text(event.address)));
+    }
+    bool handle(const events::SessionNotice& event) {
+        return setLine(tr("notice"), {}, toLogSeverity(event.severity), tr("session"),
+                       engineText(event.text.phrase()));
+    }
+    bool handle(const events::MemberListing& event) {
+        return event.lost &&
+               setLine(tr("resync"), {}, Log::Warning, tr("session"),
+                       tr("Reports were lost on the way to the screen; the table was read anew"));
+    }
+    bool handle(const events::EndpointDiagnosed& event) {
+        if (event.autoFixed) {
+            // A notice says it, and what is done about it.
+            return false;
+        }
+        const diagnosis::EndpointDiagnosis& finding = *event.finding;
+        return setLine(tr("diagnosis"), {}, finding.healthy() ? Log::Info : Log::Error,
+                       text(finding.address), engineText(finding.text));
+    }
+    bool handle(const events::ViewpointChanged& event) {
+        if (event.reason == events::ViewpointChanged::Reason::Jump) {
+            return setLine(tr("lab"), {}, Log::Info, tr("session"),
+                           tr("The lab stands at %1 s; what is told goes on from here")
+                               .arg(QLocale().toString(
+                                   base::toSeconds(m_record.instant.time_since_epoch()), 'f', 3)));
+        }
+        return setLine(tr("lab"), displayName(event.name), Log::Info, tr("session"),
+                       event.name.empty()
+                           ? tr("Everybody tells from here on")
+                           : tr("%1 tells from here on").arg(displayName(event.name)));
+    }
+    bool handle(const events::DemoNode& event) {
+        return setLine(tr("demo"), displayName(event.name), Log::Info, tr("session"),
+                       event.running ? tr("Started at %1").arg(text(event.address))
+                                     : tr("Stopped without a leave"));
+    }
+    bool handle(const events::SessionEnded& event) {
+        return setLine(tr("session"), {}, Log::Info, tr("session"),
+                       event.reason.empty() ? tr("Ended") : engineText(event.reason.phrase()));
+    }
+
+    static Log::Severity toLogSeverity(events::SessionNotice::Severity severity) {
+        switch (severity) {
+            case events::SessionNotice::Severity::Info:
+                return Log::Info;
+            case events::SessionNotice::Severity::Warning:
+                return Log::Warning;
+            case events::SessionNotice::Severity::Error:
+                return Log::Error;
+        }
+        return Log::Info;
+    }
+
+    bool setMemberLine(const swim::Member& member, const QString& kind, Log::Severity severity,
+                       const QString& source, const QString& detail) {
+        m_line.state = member.state;
+        return setLine(kind, displayName(member.name()), severity, source, detail);
+    }
+    bool setLine(const QString& kind, const QString& node, Log::Severity severity,
+                 const QString& source, const QString& detail) {
+        m_line.kind = kind;
+        m_line.node = node;
+        m_line.severity = severity;
+        m_line.source = source;
+        m_line.detail = detail;
+        return true;
+    }
+    QString gossipSource(const std::string& from) const {
+        const QString name = displayName(from);
+        return name.isEmpty() || name == m_reporter ? tr("own probe")
+                                                    : tr("heard from %1").arg(name);
+    }
+    QString localSource() const { return tr("own member"); }
+    /// Time until an instant, from this report on.
+    QString formatTimeUntil(base::Instant deadline) const {
+        const auto wait =
+            std::chrono::duration_cast<std::chrono::milliseconds>(deadline - m_record.instant);
+        return TextFormat::duration(wait.count());
+    }
+
+    const events::EventRecord& m_record;
+    const QString& m_reporter;
+    EventLine m_line;
+};
+
+/// What is about a member is chosen together, and so is what applications say to each other.
+EventLogModel::Group classifyEvent(const events::SessionEvent& event) {
+    if (const auto* content = std::get_if<apps::AppEvent>(&event)) {
+        return std::holds_alternative<apps::StatusChanged>(*content) ? EventLogModel::Members
+                                                                     : EventLogModel::Messages;
+    }
+    if (const auto* pollerEvent = std::get_if<poller::PollerEvent>(&event)) {
+        const auto* gossip = std::get_if<poller::GossipReceived>(pollerEvent);
+        return gossip == nullptr                          ? EventLogModel::All
+               : gossip->kind == poller::GossipKind::User ? EventLogModel::Messages
+                                                          : EventLogModel::Members;
+    }
+    return EventLogModel::All;
+}
+
+std::optional<EventLine> describe(const events::EventRecord& report, const QString& reporter,
+                                  bool showReporter) {
+    if (const auto* change = std::get_if<diagnosis::Change>(&report.event)) {
+        return makeChangeLine(report, *change);
+    }
+    auto line = EventLineBuilder(report, reporter, showReporter).build();
+    if (line) {
+        line->group = line->state ? EventLogModel::Members : classifyEvent(report.event);
+    }
+    return line;
+}
+
+}  // namespace
+
+std::size_t EventLine::memoryUsage() const {
+    const qsizetype chars = kind.size() + node.size() + detail.size() + source.size();
+    const std::size_t report = record ? sizeof(events::EventRecord) + payloadSize(*record) : 0;
+    return sizeof(EventLine) + static_cast<std::size_t>(chars) * sizeof(QChar) + report;
+}
+
+QStringList EventLine::members() const {
+    const auto* change = record ? std::get_if<diagnosis::Change>(&record->event) : nullptr;
+    return change != nullptr ? selectedCellNodes(*change)
+           : node.isEmpty()  ? QStringList()
+                             : QStringList{node};
+}
+
+QString EventLine::detailWithCount() const {
+    if (repeatCount < 2) {
+        return detail;
+    }
+    return EventLineBuilder::formatRepeated(*this);
+}
+
+void EventLine::retranslate() {
+    if (!record) {
+        return convertToOverflowLine();
+    }
+    if (const auto rebuilt = describe(*record, reporter, showReporter)) {
+        kind = rebuilt->kind;
+        node = rebuilt->node;
+        detail = rebuilt->detail;
+        source = rebuilt->source;
+    }
+}
+
+void EventLine::convertToOverflowLine() {
+    record = nullptr;
+    EventLineBuilder::setOverflowText(*this);
+}
+
+std::optional<EventLine> makeEventLine(const events::EventRecord& report, const QString& reporter,
+                                       bool showReporter) {
+    auto line = describe(report, reporter, showReporter);
+    if (line) {
+        line->record = makeTrimmedCopy(report);
+    }
+    return line;
+}
+
+}  // namespace swimscope::gui

@@ -1,0 +1,349 @@
+#include "gui/models/member_views/member_views_model.h"
+
+#include <QElapsedTimer>
+#include <algorithm>
+#include <utility>
+#include <variant>
+
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/member_state.h"
+#include "gui/models/common/text_format.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+/// Between two refreshes, at least; a refresh that took long is followed by a longer rest.
+constexpr int kMinRefreshIntervalMs = 100;
+constexpr int kIdleToWorkRatio = 9;
+/// The same for a lab, which has something new many times a second.
+constexpr int kLabRefreshIntervalMs = 250;
+
+bool hasSameViews(const sim::LabFrame& a, const sim::LabFrame& b) {
+    const auto same = [&](const sim::LabNode& item, const sim::LabNode& other) {
+        return LabMemberViews::isObserver(a, item) == LabMemberViews::isObserver(b, other) &&
+               item.incarnation == other.incarnation && item.verdict == other.verdict;
+    };
+    return a.reportedStates == b.reportedStates && a.externalNodes == b.externalNodes &&
+           a.identities == b.identities && a.branch == b.branch &&
+           std::equal(a.nodes.begin(), a.nodes.end(), b.nodes.begin(), b.nodes.end(), same);
+}
+
+/// A cell of the matrix.
+struct ExportCell {
+    const diagnosis::MemberStatus& member;
+    const poller::MemberView& view;
+    const std::string& observer;
+    diagnosis::ViewCell cell;
+};
+
+std::vector<ExportField<ExportCell>> cellExportFields(const WallClock& clock) {
+    /// Of what only a listed member has.
+    const auto listed = [](auto read) {
+        return [read](const ExportCell& b) {
+            return b.cell.listed ? QVariant(read(b.cell)) : QVariant();
+        };
+    };
+    using diagnosis::ViewCell;
+    return {
+        {"node", [](const ExportCell& b) { return TextFormat::nodeName(b.member.name()); }},
+        {"verdict",
+         [](const ExportCell& b) {
+             return memberStateName(toMemberState(b.member.nodeVerdict()));
+         }},
+        {"agree", [](const ExportCell& b) { return b.member.agreeing(); }},
+        {"of", [](const ExportCell& b) { return b.member.voters(); }},
+        {"observer", [](const ExportCell& b) { return TextFormat::nodeName(b.observer); }},
+        {"listed", [](const ExportCell& b) { return b.cell.listed; }},
+        {"state", listed([](const ViewCell& o) { return poller::reportedStateName(o.state); })},
+        {"incarnation", listed([](const ViewCell& o) { return o.incarnation; })},
+        {"since",
+         listed([clock](const ViewCell& o) { return exportTime(clock.toWallTime(o.since)); })},
+        {"sinceBefore", listed([](const ViewCell& o) { return o.sinceIsUpperBound; })},
+        {"otherMeta", listed([](const ViewCell& o) { return o.hasMinorityMeta; })},
+        {"at",
+         [clock](const ExportCell& b) { return exportTime(clock.toWallTime(b.view.receivedAt)); }},
+        {"partial",
+         [](const ExportCell& b) {
+             return b.view.partial ? exportText(englishText(b.view.reason.phrase())) : QVariant();
+         }},
+    };
+}
+
+}  // namespace
+
+MemberViewsModel::MemberViewsModel(QObject* parent)
+    : QObject(parent),
+      m_snapshot(std::make_shared<const MemberViewsSnapshot>()),
+      m_labViews(std::make_shared<LabMemberViews>()) {
+    m_timer.setSingleShot(true);
+    m_timer.setInterval(kMinRefreshIntervalMs);
+    connect(&m_timer, &QTimer::timeout, this, &MemberViewsModel::refresh);
+}
+
+MemberViewsModel::~MemberViewsModel() = default;
+
+void MemberViewsModel::apply(const std::vector<events::EventRecord>& reports) {
+    bool progressChanged = false;
+    bool polling = m_polling;
+    for (const events::EventRecord& report : reports) {
+        if (const auto* update = std::get_if<events::StatusUpdated>(&report.event)) {
+            scheduleBuild(
+                [status = update->status, clock = WallClock::fromEvent(report)] {
+                    return buildMemberViewsSnapshot(status, clock);
+                },
+                kMinRefreshIntervalMs);
+        } else if (const auto* suspected = std::get_if<diagnosis::SuspectedNode>(&report.event)) {
+            m_suspicions[suspected->node] = suspected->suspicions;
+        } else if (const auto* event = std::get_if<poller::PollerEvent>(&report.event)) {
+            polling = true;
+            if (const auto* progress = std::get_if<poller::PollProgress>(event)) {
+                m_pollProgress = *progress;
+                m_pollCompleted = m_pollCompleted || progress->done;
+                progressChanged = true;
+            }
+        }
+    }
+    if (polling != m_polling) {
+        m_polling = polling;
+        Q_EMIT pollingChanged();
+    }
+    if (progressChanged) {
+        Q_EMIT pollProgressChanged();
+    }
+}
+
+void MemberViewsModel::applyLab(const std::shared_ptr<const sim::LabFrame>& frame) {
+    if (frame->nodes.empty() ||
+        (m_lastLabFrame != nullptr && hasSameViews(*frame, *m_lastLabFrame))) {
+        return;
+    }
+    m_lastLabFrame = frame;
+    scheduleBuild([lab = m_labViews,
+                   frame] { return lab->buildSnapshot(*frame, std::chrono::system_clock::now()); },
+                  kLabRefreshIntervalMs);
+}
+
+void MemberViewsModel::scheduleBuild(std::function<SnapshotPtr()> build, int delayMs) {
+    m_pending = {std::move(build), delayMs};
+    if (!m_timer.isActive() && !m_building) {
+        m_timer.start(std::max(delayMs, m_timer.interval()));
+    }
+}
+
+void MemberViewsModel::clear() {
+    // What was digested for the last session is let go where it was made: it may be large.
+    m_runTask(
+        [lab = std::exchange(m_labViews, std::make_shared<LabMemberViews>()),
+         next = std::exchange(m_pending, {}),
+         snapshot =
+             std::exchange(m_snapshot, std::make_shared<const MemberViewsSnapshot>())]() mutable {
+            lab.reset();
+            next = {};
+            snapshot.reset();
+        },
+        [] {});
+    ++m_session;
+    m_lastLabFrame = nullptr;
+    m_suspicions.clear();
+    m_timer.stop();
+    m_timer.setInterval(kMinRefreshIntervalMs);
+    m_building = false;
+    m_pollProgress = {};
+    m_pollCompleted = false;
+    m_polling = false;
+    Q_EMIT changed();
+    Q_EMIT pollProgressChanged();
+    Q_EMIT pollingChanged();
+}
+
+void MemberViewsModel::refresh() {
+    m_timer.stop();
+    if (!m_pending.build || m_building) {
+        return;
+    }
+    m_building = true;
+    struct Work {
+        PendingBuild next;
+        SnapshotPtr snapshot;
+    };
+    auto work = std::make_shared<Work>();
+    work->next = std::exchange(m_pending, {});
+    m_runTask(
+        [work] {
+            QElapsedTimer timer;
+            timer.start();
+            work->snapshot = work->next.build();
+            work->next.build = nullptr;
+            work->next.delayMs =
+                std::max(work->next.delayMs, kIdleToWorkRatio * static_cast<int>(timer.elapsed()));
+        },
+        [this, work, session = m_session] {
+            // Another session began meanwhile.
+            if (session == m_session) {
+                setSnapshot(std::move(work->snapshot), work->next.delayMs);
+            }
+        });
+}
+
+void MemberViewsModel::setSnapshot(SnapshotPtr snapshot, int delayMs) {
+    // The last to hold old tables pays for letting them go; that is not the window.
+    m_runTask([old = std::exchange(m_snapshot, std::move(snapshot))]() mutable { old.reset(); },
+              [] {});
+    m_building = false;
+    m_timer.setInterval(delayMs);
+    if (m_pending.build) {
+        m_timer.start();
+    }
+    Q_EMIT changed();
+}
+
+void MemberViewsModel::setDisagreementsOnly(bool only) {
+    if (m_disagreementsOnly != only) {
+        m_disagreementsOnly = only;
+        Q_EMIT changed();
+    }
+}
+
+int MemberViewsModel::rowCount() const {
+    // Disagreements come first, so that the filter is a shorter look at the same order.
+    return m_disagreementsOnly ? m_snapshot->disagreeingRows
+                               : static_cast<int>(m_snapshot->rows.size());
+}
+
+QString MemberViewsModel::rowName(int row) const {
+    return TextFormat::nodeName(matrix().members()[nodeAt(row)]);
+}
+
+QString MemberViewsModel::columnName(int column) const {
+    return TextFormat::nodeName(matrix().observers()[observerAt(column)]);
+}
+
+int MemberViewsModel::rowOf(const QString& name) const {
+    const auto found = matrix().findMember(TextFormat::rawName(name));
+    const auto last = m_snapshot->rows.begin() + rowCount();
+    const auto at = found ? std::find(m_snapshot->rows.begin(), last, *found) : last;
+    return at == last ? -1 : static_cast<int>(at - m_snapshot->rows.begin());
+}
+
+bool MemberViewsModel::containsNode(const QString& name) const {
+    return matrix().findMember(TextFormat::rawName(name)).has_value();
+}
+
+int MemberViewsModel::columnOf(const QString& name) const {
+    const auto found = matrix().findObserver(TextFormat::rawName(name));
+    const auto& columns = m_snapshot->columns;
+    const auto at = found ? std::find(columns.begin(), columns.end(), *found) : columns.end();
+    return at == columns.end() ? -1 : static_cast<int>(at - columns.begin());
+}
+
+diagnosis::ViewCell MemberViewsModel::cell(int row, int column) const {
+    return matrix().cell(nodeAt(row), observerAt(column));
+}
+
+const poller::ViewRow* MemberViewsModel::entry(int row, int column) const {
+    return matrix().row(nodeAt(row), observerAt(column));
+}
+
+bool MemberViewsModel::isSelf(int row, int column) const {
+    return m_snapshot->columnRows[static_cast<std::size_t>(column)] == nodeAt(row);
+}
+
+bool MemberViewsModel::hasChanged(int row, int column) const {
+    return matrix().changed(nodeAt(row), observerAt(column));
+}
+
+QString MemberViewsModel::partialReason(int column) const {
+    const poller::MemberView& view = *matrix().view(observerAt(column));
+    return view.partial ? engineText(view.reason) : QString();
+}
+
+qint64 MemberViewsModel::toWallTime(base::Instant instant) const {
+    return m_snapshot->clock.toWallTime(instant);
+}
+
+qint64 MemberViewsModel::referenceTime(qint64 wall) const {
+    if (!isFromLab()) {
+        return wall;
+    }
+    qint64 latest = 0;
+    for (int column = 0; column < columnCount(); ++column) {
+        latest = std::max(latest, answeredAt(column));
+    }
+    return latest;
+}
+
+qint64 MemberViewsModel::answeredAt(int column) const {
+    return toWallTime(matrix().view(observerAt(column))->receivedAt);
+}
+
+ViewCellDetails MemberViewsModel::cellDetails(int row, int column) const {
+    const std::size_t observed = nodeAt(row);
+    const std::string_view raw = matrix().members()[observed];
+    ViewCellDetails details;
+    details.node = rowName(row);
+    details.observer = columnName(column);
+    details.cell = cell(row, column);
+    details.isSelf = isSelf(row, column);
+    details.since = toWallTime(details.cell.since);
+    details.answeredAt = answeredAt(column);
+    if (const auto selfIndex = matrix().findObserver(raw)) {
+        details.selfReported = matrix().cell(observed, *selfIndex);
+    }
+    const diagnosis::MemberStatus& status = member(row);
+    details.partialReason = partialReason(column);
+    details.agreeing = static_cast<int>(status.agreeing());
+    details.observers = static_cast<int>(status.voters());
+    details.verdict = status.nodeVerdict();
+    for (const std::string& suspecter : status.suspectedBy()) {
+        details.suspectedBy << TextFormat::nodeName(suspecter);
+    }
+    findFirstReport(observed, details);
+    return details;
+}
+
+/// An accuser's own words are heard before its table shows them; a table counts when it said
+/// otherwise before, or it was like that when we came.
+void MemberViewsModel::findFirstReport(std::size_t member, ViewCellDetails& details) const {
+    std::optional<base::Instant> first;
+    const auto consider = [&](const std::string& reporter, base::Instant at, bool viaGossip) {
+        if (!first || at < *first) {
+            first = at;
+            details.firstReporter = TextFormat::nodeName(reporter);
+            details.firstReportAt = toWallTime(at);
+            details.firstReportViaGossip = viaGossip;
+        }
+    };
+    if (const auto suspected = m_suspicions.find(matrix().members()[member]);
+        suspected != m_suspicions.end()) {
+        for (const diagnosis::SuspicionRecord& item : suspected->second) {
+            consider(item.suspecter, item.at, /*viaGossip=*/true);
+        }
+    }
+    for (std::size_t observer = 0; observer < matrix().observers().size(); ++observer) {
+        const poller::ViewRow* row = matrix().row(member, observer);
+        const bool isDown = row != nullptr && (row->state == poller::ReportedState::Suspect ||
+                                               row->state == poller::ReportedState::Dead);
+        if (isDown && matrix().changed(member, observer)) {
+            consider(matrix().observers()[observer], matrix().since(member, observer),
+                     /*viaGossip=*/false);
+        }
+    }
+}
+
+ExportTable MemberViewsModel::exportRows(const QList<int>& rows) const {
+    const qsizetype observers = columnCount();
+    const auto cellAt = [snapshot = m_snapshot, rows, observers](qsizetype at) {
+        const std::size_t member = snapshot->rows[static_cast<std::size_t>(rows[at / observers])];
+        const std::size_t observer = snapshot->columns[static_cast<std::size_t>(at % observers)];
+        const diagnosis::ViewMatrix& matrix = snapshot->status->matrix;
+        return ExportCell{snapshot->status->members[member], *matrix.view(observer),
+                          matrix.observers()[observer], matrix.cell(member, observer)};
+    };
+    return makeExportTable(QStringLiteral("beliefs"), cellExportFields(m_snapshot->clock),
+                           rows.size() * observers, cellAt);
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_member_views_model.cpp"

@@ -1,0 +1,176 @@
+#include "gui/models/member_views/member_views_snapshot.h"
+
+#include <algorithm>
+#include <array>
+#include <numeric>
+#include <tuple>
+#include <utility>
+
+namespace swimscope::gui {
+
+namespace {
+
+/// What matters for who differs from whom: whoever holds a member for dead and whoever has
+/// forgotten it agree that it is gone.
+enum class Liveness : std::size_t { Alive, Suspect, Down };
+/// How many there are on each.
+using LivenessCounts = std::array<std::uint32_t, 3>;
+
+Liveness toLiveness(const poller::ViewRow* row) {
+    if (row == nullptr || row->state == poller::ReportedState::Dead ||
+        row->state == poller::ReportedState::Left) {
+        return Liveness::Down;
+    }
+    return row->state == poller::ReportedState::Suspect ? Liveness::Suspect : Liveness::Alive;
+}
+
+LivenessCounts countLiveness(const diagnosis::ViewMatrix& matrix, std::size_t member) {
+    const diagnosis::Tally tally = matrix.tally(member);
+    LivenessCounts counts{tally.alive, tally.suspect, tally.dead + tally.left + tally.absent};
+    const auto selfIndex = matrix.findObserver(matrix.members()[member]);
+    if (selfIndex && matrix.isResponding(*selfIndex)) {
+        ++counts[static_cast<std::size_t>(toLiveness(matrix.row(member, *selfIndex)))];
+    }
+    return counts;
+}
+
+/// A member that observers differ about.
+struct DisputedNode {
+    std::size_t member;
+    Liveness majority;
+};
+
+std::vector<DisputedNode> findDisputedNodes(MemberViewsSnapshot& snapshot) {
+    const diagnosis::ViewMatrix& matrix = snapshot.status->matrix;
+    std::vector<DisputedNode> disputed;
+    for (std::size_t member = 0; member < matrix.members().size(); ++member) {
+        const LivenessCounts counts = countLiveness(matrix, member);
+        const auto majority = std::max_element(counts.begin(), counts.end());
+        const std::uint32_t minority =
+            std::accumulate(counts.begin(), counts.end(), std::uint32_t{0}) - *majority;
+        if (minority > 0 || matrix.metadataDiffers(member)) {
+            disputed.push_back({member, static_cast<Liveness>(majority - counts.begin())});
+            snapshot.disagreeingCells += minority;
+        }
+    }
+    return disputed;
+}
+
+/// By observer: the number of members that it holds differently from most.
+std::vector<std::size_t> countDisagreements(const diagnosis::ViewMatrix& matrix,
+                                            const std::vector<DisputedNode>& disputed) {
+    std::vector<std::size_t> disagreements(matrix.observers().size(), 0);
+    for (std::size_t observer = 0; observer < disagreements.size(); ++observer) {
+        const bool partial = matrix.view(observer)->partial;
+        for (const DisputedNode& node : disputed) {
+            const poller::ViewRow* row = matrix.row(node.member, observer);
+            disagreements[observer] +=
+                (row != nullptr || !partial) && toLiveness(row) != node.majority ? 1 : 0;
+        }
+    }
+    return disagreements;
+}
+
+/// The number of its island by observer; who belongs to none stands behind them.
+std::vector<std::size_t> mapObserversToGroups(const diagnosis::ClusterStatus& status) {
+    std::vector<std::size_t> groupIndices(status.matrix.observers().size(),
+                                          status.partitions.size());
+    for (std::size_t group = 0; group < status.partitions.size(); ++group) {
+        for (const std::string& name : status.partitions[group]) {
+            if (const auto observer = status.matrix.findObserver(name)) {
+                groupIndices[*observer] = group;
+            }
+        }
+    }
+    return groupIndices;
+}
+
+void arrangeColumns(MemberViewsSnapshot& snapshot, const std::vector<DisputedNode>& disputed,
+                    const std::vector<std::size_t>& groupIndices) {
+    const diagnosis::ViewMatrix& matrix = snapshot.status->matrix;
+    const std::vector<std::size_t> disagreements = countDisagreements(matrix, disputed);
+    snapshot.columns.resize(disagreements.size());
+    std::iota(snapshot.columns.begin(), snapshot.columns.end(), std::size_t{0});
+    const auto sortKey = [&](std::size_t observer) {
+        return std::tuple(!matrix.isResponding(observer), groupIndices[observer],
+                          disputed.size() - disagreements[observer]);
+    };
+    std::stable_sort(snapshot.columns.begin(), snapshot.columns.end(),
+                     [&sortKey](std::size_t a, std::size_t b) { return sortKey(a) < sortKey(b); });
+    for (const std::size_t column : snapshot.columns) {
+        snapshot.columnRows.push_back(matrix.findMember(matrix.observers()[column]));
+    }
+}
+
+/// Contested members in the order of their own columns, so that islands lie on the diagonal.
+void arrangeRows(MemberViewsSnapshot& snapshot, const std::vector<DisputedNode>& disputed) {
+    std::vector<bool> differs(snapshot.status->matrix.members().size(), false);
+    for (const DisputedNode& node : disputed) {
+        differs[node.member] = true;
+    }
+    std::vector<bool> pending = differs;
+    const auto appendRow = [&](std::size_t member) {
+        if (pending[member]) {
+            pending[member] = false;
+            snapshot.rows.push_back(member);
+        }
+    };
+    for (const std::optional<std::size_t>& row : snapshot.columnRows) {
+        if (row) {
+            appendRow(*row);
+        }
+    }
+    for (const DisputedNode& node : disputed) {
+        appendRow(node.member);
+    }
+    snapshot.disagreeingRows = static_cast<int>(snapshot.rows.size());
+    for (std::size_t member = 0; member < differs.size(); ++member) {
+        if (!differs[member]) {
+            snapshot.rows.push_back(member);
+        }
+    }
+}
+
+void computePartitionBlocks(MemberViewsSnapshot& snapshot,
+                            const std::vector<std::size_t>& groupIndices) {
+    snapshot.groups.resize(snapshot.status->partitions.size());
+    std::vector<std::size_t> rowGroups(snapshot.status->matrix.members().size(),
+                                       snapshot.groups.size());
+    for (std::size_t i = 0; i < snapshot.columns.size(); ++i) {
+        const std::size_t number = groupIndices[snapshot.columns[i]];
+        if (number == snapshot.groups.size()) {
+            continue;
+        }
+        PartitionBlock& group = snapshot.groups[number];
+        group.firstColumn = group.columns == 0 ? static_cast<int>(i) : group.firstColumn;
+        ++group.columns;
+        if (snapshot.columnRows[i]) {
+            rowGroups[*snapshot.columnRows[i]] = number;
+        }
+    }
+    for (int at = 0; at < snapshot.disagreeingRows; ++at) {
+        const std::size_t number = rowGroups[snapshot.rows[static_cast<std::size_t>(at)]];
+        if (number < snapshot.groups.size()) {
+            PartitionBlock& group = snapshot.groups[number];
+            group.firstRow = group.rows == 0 ? at : group.firstRow;
+            ++group.rows;
+        }
+    }
+}
+
+}  // namespace
+
+std::shared_ptr<MemberViewsSnapshot> buildMemberViewsSnapshot(diagnosis::ClusterStatusRef status,
+                                                              const WallClock& clock) {
+    auto snapshot = std::make_shared<MemberViewsSnapshot>();
+    snapshot->status = std::move(status);
+    snapshot->clock = clock;
+    const std::vector<DisputedNode> disputed = findDisputedNodes(*snapshot);
+    const std::vector<std::size_t> groupIndices = mapObserversToGroups(*snapshot->status);
+    arrangeColumns(*snapshot, disputed, groupIndices);
+    arrangeRows(*snapshot, disputed);
+    computePartitionBlocks(*snapshot, groupIndices);
+    return snapshot;
+}
+
+}  // namespace swimscope::gui

@@ -1,0 +1,104 @@
+#include "gui/models/member_views/member_views_text.h"
+
+#include <QLocale>
+#include <algorithm>
+
+#include "gui/models/common/member_state.h"
+#include "gui/models/common/text_format.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+bool isSuspectOrDead(poller::ReportedState state) {
+    return state == poller::ReportedState::Suspect || state == poller::ReportedState::Dead;
+}
+
+}  // namespace
+
+QString MemberViewsText::stateLabel(poller::ReportedState state) {
+    return TextFormat::stateLabel(toMemberState(state));
+}
+
+QString MemberViewsText::describeCell(const diagnosis::ViewCell& cell) {
+    return cell.listed
+               ? tr("%1 at incarnation %2").arg(stateLabel(cell.state)).arg(cell.incarnation)
+               : tr("does not list it");
+}
+
+QString MemberViewsText::explainCell(const ViewCellDetails& details) {
+    if (!details.cell.listed) {
+        return tr("%1 does not list %2: it never heard of it, or has forgotten it.")
+            .arg(details.observer, details.node);
+    }
+    if (isSuspectOrDead(details.cell.state) && details.selfReported &&
+        details.selfReported->state == poller::ReportedState::Alive) {
+        if (details.selfReported->incarnation > details.cell.incarnation) {
+            return tr("Higher incarnations win. When the two meet, %1 at %2 beats %3 at %4 and "
+                      "comes back.")
+                .arg(details.node)
+                .arg(details.selfReported->incarnation)
+                .arg(stateLabel(details.cell.state))
+                .arg(details.cell.incarnation);
+        }
+        return tr("%1 says that it is alive. Once it hears the accusation, it refutes it with a "
+                  "higher incarnation.")
+            .arg(details.node);
+    }
+    if (details.cell.hasMinorityMeta) {
+        return tr("Same incarnation, other metadata than most observers hold.");
+    }
+    if (details.cell.changed) {
+        return tr("This has changed since the answer before.");
+    }
+    if (details.agreeing == details.observers) {
+        return tr("All observers agree.");
+    }
+    const MemberState verdictState = toMemberState(diagnosis::NodeVerdict{details.verdict.verdict});
+    return toMemberState(details.cell.state) == verdictState
+               ? tr("Most observers hold the same.")
+               : tr("Most observers hold it %1.").arg(TextFormat::stateLabel(verdictState));
+}
+
+QString MemberViewsText::describeFirstReport(const ViewCellDetails& details) {
+    if (details.firstReporter.isEmpty()) {
+        return {};
+    }
+    const QString time = TextFormat::timeOfDay(details.firstReportAt);
+    return details.firstReportViaGossip
+               ? tr("%1, by its own word, %2").arg(details.firstReporter, time)
+               : tr("%1, by its table, %2").arg(details.firstReporter, time);
+}
+
+QString MemberViewsText::pollSummary(const diagnosis::ResponseCount& responses,
+                                     const poller::PollProgress& progress) {
+    const QString answered = tr("%1 of %2 answer")
+                                 .arg(TextFormat::number(static_cast<qint64>(responses.responding)),
+                                      TextFormat::number(static_cast<qint64>(responses.expected)));
+    if (!progress.done) {
+        return tr("%1, sweeping").arg(answered);
+    }
+    const double seconds = std::chrono::duration<double>(progress.elapsed).count();
+    return tr("%1, swept in %2 s").arg(answered, QLocale().toString(seconds, 'f', 1));
+}
+
+QString MemberViewsText::labSummary(const MemberViewsModel& model) {
+    if (model.isTruncated()) {
+        return tr("of %1 nodes only those that somebody doubts")
+            .arg(QLocale().toString(model.labNodeCount()));
+    }
+    return tr("live, %n observer(s)", nullptr, model.columnCount());
+}
+
+QString MemberViewsText::formatShortAge(qint64 milliseconds) {
+    const qint64 age = std::max<qint64>(milliseconds, 0);
+    if (age < 10000) {
+        return QLocale().toString(static_cast<double>(age) / 1000, 'f', 1);
+    }
+    if (age < 100000) {
+        return QString::number(age / 1000);
+    }
+    return age < 6000000 ? tr("%1m").arg(age / 60000) : tr("%1h").arg(age / 3600000);
+}
+
+}  // namespace swimscope::gui

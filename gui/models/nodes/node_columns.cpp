@@ -1,0 +1,352 @@
+#include "gui/models/nodes/node_columns.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <limits>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/filter/filter_tokens.h"
+#include "gui/models/nodes/node_order.h"
+#include "gui/models/nodes/node_store.h"
+#include "gui/models/nodes/node_text.h"
+
+namespace swimscope::gui {
+namespace {
+
+using Node = NodeRecord;
+using Model = NodeTableModel;
+
+constexpr double kMissing = std::numeric_limits<double>::infinity();
+
+struct NodeColumns {
+    Q_DECLARE_TR_FUNCTIONS(NodeColumns)
+};
+
+QString rttText(const Node& node, qint64) {
+    if (node.state() == MemberState::Dead && !node.isLocal && !node.reapedAt) {
+        return NodeColumns::tr("no answer");
+    }
+    return TextFormat::rtt(displayedRtt(node));
+}
+
+QString rttToolTip(const Node& node, qint64 now) {
+    if (node.rtt.empty()) {
+        return NodeColumns::tr("No round trip measured yet");
+    }
+    const RttSummary summary = node.rttSummary();
+    const QString age = TextFormat::duration(std::max<qint64>(0, now - node.rtt.back().at));
+    return NodeColumns::tr("min %1, median %2, p99 %3\nlast of %4 own pings %5 ago")
+        .arg(TextFormat::rtt(summary.min), TextFormat::rtt(summary.median),
+             TextFormat::rtt(summary.p99), TextFormat::number(static_cast<qint64>(summary.samples)),
+             age);
+}
+
+QString lossText(const Node& node, qint64) {
+    const auto loss = displayedLoss(node);
+    return loss ? TextFormat::percent(*loss) : TextFormat::placeholder();
+}
+
+QString agreeText(const Node& node, qint64) {
+    return node.observerCount() > 0 ? NodeColumns::tr("%1/%2", "observers that agree, of all")
+                                          .arg(TextFormat::number(node.agreeingCount()),
+                                               TextFormat::number(node.observerCount()))
+                                    : TextFormat::placeholder();
+}
+
+QString agreeToolTip(const Node& node, qint64) {
+    if (node.observerCount() == 0) {
+        return NodeColumns::tr("Nobody who could tell has answered");
+    }
+    return NodeColumns::tr("%1 of %2 observers hold it %3")
+        .arg(TextFormat::number(node.agreeingCount()), TextFormat::number(node.observerCount()),
+             TextFormat::stateLabel(toMemberState({node.verdict.verdict})));
+}
+
+QString suspectedByToolTip(const Node& node, qint64) {
+    QStringList lines;
+    for (const Suspecter& suspecter : node.suspectedBy) {
+        lines << describeSuspecter(suspecter);
+    }
+    const auto unnamed = node.suspecterCount - static_cast<int>(lines.size());
+    if (unnamed > 0) {
+        lines << NodeColumns::tr("and %n more", nullptr, unnamed);
+    }
+    return lines.isEmpty() ? NodeColumns::tr("Nobody accuses it") : lines.join(QLatin1Char('\n'));
+}
+
+QString lastSeenText(const Node& node, qint64 now) {
+    return node.lastSeen ? TextFormat::shortDuration(std::max<qint64>(0, now - *node.lastSeen))
+                         : TextFormat::placeholder();
+}
+
+QString lastSeenToolTip(const Node& node, qint64) {
+    return node.lastSeen ? NodeColumns::tr("Last proved that it lives at %1")
+                               .arg(TextFormat::dateAndTime(*node.lastSeen))
+                         : NodeColumns::tr("Nothing of its own was heard yet");
+}
+
+/// Narrow; the tool tip has the words.
+QString ageText(const Node& node, qint64 now) {
+    return (node.sinceIsUpperBound ? QStringLiteral("> ") : QString()) +
+           TextFormat::duration(std::max<qint64>(0, now - node.since));
+}
+
+QString ageToolTip(const Node& node, qint64) {
+    return (node.sinceIsUpperBound ? NodeColumns::tr("Since before %1, when we first looked")
+                                   : NodeColumns::tr("Since %1"))
+        .arg(TextFormat::dateAndTime(node.since));
+}
+
+int flapCount(const Node& node) {
+    return node.memberStatus ? static_cast<int>(node.memberStatus->flaps()) : 0;
+}
+
+/// What the product's own list of members says; empty where the metadata does not.
+template <std::string apps::MemberRole::*Part>
+QString roleText(const Node& node, qint64) {
+    return node.memberStatus ? TextFormat::text((*node.memberStatus->role()).*Part) : QString();
+}
+
+QString makeEqualsTerm(const char* field, const QString& value) {
+    return makeFilterTerm(QLatin1String(field), QStringLiteral(":"), value);
+}
+
+/// Cut and not rounded, or the cell's own node would not be among them.
+QString makeAtLeastTerm(const char* field, std::optional<double> value) {
+    return value ? makeFilterTerm(QLatin1String(field), QStringLiteral(">="),
+                                  QString::number(std::floor(*value * 10) / 10, 'f',
+                                                  QLocale::FloatingPointShortest))
+                 : QString();
+}
+
+/// These are read from the tags, and not always there.
+template <std::string apps::MemberRole::*Part>
+QString roleFilter(const Node& node, qint64 now) {
+    return makeFilterTerm(QStringLiteral("tags"), QStringLiteral("~"), roleText<Part>(node, now));
+}
+
+constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
+    {.column = Model::StateColumn,
+     .title = [] { return NodeColumns::tr("State"); },
+     .width = 100,
+     .changeFlag = NodeStore::State,
+     .text = [](const Node& node, qint64) { return stateText(node); },
+     .toolTip = &accessibleSummary,
+     .accessibleText = &accessibleSummary,
+     .sortKey = [](const Node& node) -> double { return stateRank(node.state()); },
+     .filter =
+         [](const Node& node, qint64) {
+             return makeEqualsTerm("state", QLatin1String(memberStateName(node.state())));
+         }},
+    {.column = Model::Name,
+     .title = [] { return NodeColumns::tr("Name"); },
+     .width = 116,
+     .text = [](const Node& node, qint64) { return node.name; },
+     .filter = [](const Node& node, qint64) { return makeEqualsTerm("name", node.name); }},
+    {.column = Model::Address,
+     .title = [] { return NodeColumns::tr("Address"); },
+     .width = 150,
+     .changeFlag = NodeStore::Address,
+     .text = [](const Node& node, qint64) { return node.address; },
+     .filter = [](const Node& node, qint64) { return makeEqualsTerm("address", node.address); }},
+    {.column = Model::Type,
+     .title = [] { return NodeColumns::tr("Type"); },
+     .headerToolTip = [] { return NodeColumns::tr("Server or client, as the member's tags say"); },
+     .width = 56,
+     .text = &roleText<&apps::MemberRole::role>,
+     .filter = &roleFilter<&apps::MemberRole::role>},
+    {.column = Model::Build,
+     .title = [] { return NodeColumns::tr("Build"); },
+     .headerToolTip = [] { return NodeColumns::tr("The product's version"); },
+     .width = 62,
+     .text = &roleText<&apps::MemberRole::version>,
+     .filter = &roleFilter<&apps::MemberRole::version>},
+    {.column = Model::Datacenter,
+     .title = [] { return NodeColumns::tr("DC", "short for datacenter"); },
+     .headerToolTip = [] { return NodeColumns::tr("Datacenter"); },
+     .width = 62,
+     .text = &roleText<&apps::MemberRole::datacenter>,
+     .filter = &roleFilter<&apps::MemberRole::datacenter>},
+    {.column = Model::Segment,
+     .title = [] { return NodeColumns::tr("Segment"); },
+     .width = 80,
+     .text = &roleText<&apps::MemberRole::segment>,
+     .filter = &roleFilter<&apps::MemberRole::segment>},
+    {.column = Model::Rtt,
+     .title = [] { return NodeColumns::tr("RTT"); },
+     .headerToolTip = [] { return NodeColumns::tr("Round trip of our own pings"); },
+     .width = 112,
+     .isNumber = true,
+     .changeFlag = NodeStore::Rtt,
+     .text = &rttText,
+     .toolTip = &rttToolTip,
+     .sortKey = [](const Node& node) { return displayedRtt(node).value_or(kMissing); },
+     .filter = [](const Node& node, qint64) { return makeAtLeastTerm("rtt", displayedRtt(node)); }},
+    {.column = Model::Loss,
+     .title = [] { return NodeColumns::tr("Loss %"); },
+     .headerToolTip = [] { return NodeColumns::tr("Share of our own pings without an answer"); },
+     .width = 62,
+     .isNumber = true,
+     .text = &lossText,
+     .toolTip = &rttToolTip,
+     .sortKey = [](const Node& node) { return displayedLoss(node).value_or(kMissing); },
+     .filter = [](const Node& node,
+                  qint64) { return makeAtLeastTerm("loss", displayedLoss(node)); }},
+    {.column = Model::Agreement,
+     .title = [] { return NodeColumns::tr("Agree"); },
+     .headerToolTip =
+         [] { return NodeColumns::tr("Observers that hold the state shown, of all that answer"); },
+     .width = 66,
+     .isNumber = true,
+     .changeFlag = NodeStore::Agreement,
+     .text = &agreeText,
+     .toolTip = &agreeToolTip,
+     .accessibleText = &agreeToolTip,
+     .sortKey = [](const Node& node) { return node.agreementPercent().value_or(kMissing); },
+     .filter =
+         [](const Node& node, qint64) {
+             return makeEqualsTerm(
+                 "agree", node.hasDisagreement() ? QStringLiteral("split") : QStringLiteral("all"));
+         }},
+    {.column = Model::SuspectedBy,
+     .title = [] { return NodeColumns::tr("Accusers"); },
+     .headerToolTip =
+         [] { return NodeColumns::tr("Who suspects it or declared it dead, first hand first"); },
+     .width = 92,
+     .changeFlag = NodeStore::Suspicion,
+     .text = [](const Node& node, qint64) { return suspectedByText(node); },
+     .toolTip = &suspectedByToolTip,
+     .sortKey = [](const Node& node) -> double { return -node.suspecterCount; },
+     .filter = [](const Node& node,
+                  qint64) { return makeEqualsTerm("accuser", node.suspecterNames().value(0)); }},
+    {.column = Model::TimeInState,
+     .title = [] { return NodeColumns::tr("State for"); },
+     .headerToolTip = [] { return NodeColumns::tr("How long this opinion has been held"); },
+     .width = 114,
+     .isNumber = true,
+     .text = &ageText,
+     .toolTip = &ageToolTip,
+     .sortKey = [](const Node& node) { return -static_cast<double>(node.since); }},
+    {.column = Model::LastSeen,
+     .title = [] { return NodeColumns::tr("Heard", "how long ago; a narrow column"); },
+     .headerToolTip =
+         [] {
+             return NodeColumns::tr(
+                 "Last heard: time since an ack, its table or its pulse proved "
+                 "that it lives");
+         },
+     .width = 72,
+     .isNumber = true,
+     .text = &lastSeenText,
+     .toolTip = &lastSeenToolTip,
+     .sortKey =
+         [](const Node& node) {
+             return node.lastSeen ? -static_cast<double>(*node.lastSeen) : kMissing;
+         },
+     .filter =
+         [](const Node& node, qint64 now) {
+             return node.lastSeen
+                        ? makeAtLeastTerm("heard", static_cast<double>(now - *node.lastSeen) / 1000)
+                        : QString();
+         }},
+    {.column = Model::Flaps,
+     .title = [] { return NodeColumns::tr("Flaps"); },
+     .headerToolTip =
+         [] {
+             return NodeColumns::tr("How often it came back from suspect or dead in this session");
+         },
+     .width = 52,
+     .isNumber = true,
+     .text = [](const Node& node, qint64) { return TextFormat::number(flapCount(node)); },
+     .sortKey = [](const Node& node) -> double { return -flapCount(node); },
+     .filter =
+         [](const Node& node, qint64) {
+             return node.memberStatus ? makeAtLeastTerm("flaps", flapCount(node)) : QString();
+         }},
+    {.column = Model::Incarnation,
+     .title = [] { return NodeColumns::tr("Inc.", "short for incarnation"); },
+     .headerToolTip =
+         [] {
+             return NodeColumns::tr("Incarnation: grows when the node refutes or updates itself");
+         },
+     .width = 48,
+     .isNumber = true,
+     .changeFlag = NodeStore::Incarnation,
+     .text = [](const Node& node, qint64) { return TextFormat::number(node.incarnation); },
+     .sortKey = [](const Node& node) -> double { return node.incarnation; },
+     .filter = [](const Node& node,
+                  qint64) { return makeEqualsTerm("inc", QString::number(node.incarnation)); }},
+    {.column = Model::Tags,
+     .title = [] { return NodeColumns::tr("Tags"); },
+     .headerToolTip = [] { return NodeColumns::tr("Tags, or the metadata as it is"); },
+     .width = 80,
+     .changeFlag = NodeStore::Metadata,
+     .text = [](const Node& node, qint64) { return tagsText(node); },
+     .toolTip = [](const Node& node,
+                   qint64) { return tagsText(node).replace(QLatin1Char(' '), QLatin1Char('\n')); },
+     .filter = [](const Node& node, qint64) { return makeEqualsTerm("tags", tagsText(node)); }},
+}};
+
+constexpr bool areColumnsInOrder() {
+    for (std::size_t column = 0; column < kColumns.size(); ++column) {
+        if (kColumns[column].column != static_cast<Model::Column>(column)) {
+            return false;
+        }
+    }
+    return true;
+}
+static_assert(areColumnsInOrder());
+
+int columnAlignment(const NodeColumn& column) {
+    return static_cast<int>(
+        ((column.isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter).toInt());
+}
+
+}  // namespace
+
+const NodeColumn& nodeColumn(int column) {
+    return kColumns.at(static_cast<std::size_t>(column));
+}
+
+QVariant nodeCellData(const NodeRecord& record, int column, int role, qint64 now) {
+    const NodeColumn& spec = nodeColumn(column);
+    const auto textOrDefault = [&](NodeColumn::Text text) {
+        return (text != nullptr ? text : spec.text)(record, now);
+    };
+    switch (role) {
+        case Qt::DisplayRole:
+            return spec.text(record, now);
+        case Qt::ToolTipRole:
+            return TextFormat::toolTip(textOrDefault(spec.toolTip));
+        case Qt::AccessibleTextRole:
+            return textOrDefault(spec.accessibleText);
+        case Qt::TextAlignmentRole:
+            return columnAlignment(spec);
+        case NodeTableModel::StateRole:
+            return static_cast<int>(record.state());
+        case NodeTableModel::NodeNameRole:
+            return record.name;
+        case NodeTableModel::AccessibleSummaryRole:
+            return accessibleSummary(record, now);
+        default:
+            return {};
+    }
+}
+
+QVariant nodeHeaderData(int column, int role) {
+    const NodeColumn& spec = nodeColumn(column);
+    switch (role) {
+        case Qt::DisplayRole:
+            return spec.title();
+        case Qt::ToolTipRole:
+            return (spec.headerToolTip != nullptr ? spec.headerToolTip : spec.title)();
+        case Qt::TextAlignmentRole:
+            return columnAlignment(spec);
+        default:
+            return {};
+    }
+}
+
+}  // namespace swimscope::gui

@@ -1,0 +1,91 @@
+#include "gui/models/nodes/node_summary.h"
+
+#include <QSet>
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/filter/filter_tokens.h"
+#include "gui/models/nodes/node_order.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+/// Newest samples of each node that take part in the shared scale of the sparklines.
+constexpr std::size_t kScaleSamples = 60;
+/// Samples looked at in all, so that 10,000 nodes cost no more than a few hundred.
+constexpr std::size_t kScaleBudget = 20000;
+/// Nodes looked at for words that complete a filter, and values offered of one tag.
+constexpr int kVocabularyNodes = 2000;
+constexpr qsizetype kVocabularyValues = 200;
+
+}  // namespace
+
+FilterVocabulary collectVocabulary(const NodeStore& store) {
+    FilterVocabulary vocabulary;
+    QMap<QString, QSet<QString>> tags;
+    for (int i = 0; i < store.size() && i < kVocabularyNodes; ++i) {
+        const NodeRecord& record = store.at(i);
+        vocabulary.names << record.name;
+        for (const auto& [key, value] : record.tags) {
+            auto& values = tags[TextFormat::text(key)];
+            if (values.size() < kVocabularyValues) {
+                values.insert(TextFormat::text(value));
+            }
+        }
+    }
+    const auto sortNaturally = [](QStringList& strings) {
+        std::sort(strings.begin(), strings.end(),
+                  [](const QString& a, const QString& b) { return compareNatural(a, b) < 0; });
+    };
+    sortNaturally(vocabulary.names);
+    for (auto tag = tags.begin(); tag != tags.end(); ++tag) {
+        vocabulary.tags[tag.key()] = tag.value().values();
+        sortNaturally(vocabulary.tags[tag.key()]);
+    }
+    return vocabulary;
+}
+
+QString fieldHint(const NodeStore& store, const QString& text, const NodeFilter& filter) {
+    const FilterCompletion fields = completeFilter(text, {});
+    if (fields.candidates.isEmpty() || store.size() == 0) {
+        return {};
+    }
+    for (int i = 0; i < store.size(); ++i) {
+        if (filter.matches(store.at(i), store.now())) {
+            return {};
+        }
+    }
+    return FilterText::tr("No node holds “%1”; as a field it goes on to %2")
+        .arg(text.mid(fields.from), fields.candidates.join(QStringLiteral(", ")));
+}
+
+std::optional<double> computeSparklineScale(const NodeStore& store) {
+    const auto nodes = static_cast<std::size_t>(std::max(1, store.size()));
+    const std::size_t samplesPerNode =
+        std::clamp<std::size_t>(kScaleBudget / nodes, 1, kScaleSamples);
+    std::vector<double> samples;
+    for (int i = 0; i < store.size(); ++i) {
+        const auto& rtt = store.at(i).rtt;
+        for (std::size_t k = rtt.size() - std::min(samplesPerNode, rtt.size()); k < rtt.size();
+             ++k) {
+            if (rtt[k].rttMs >= 0) {
+                samples.push_back(rtt[k].rttMs);
+            }
+        }
+    }
+    if (samples.empty()) {
+        return std::nullopt;
+    }
+    const auto at = [&](double quantile) {
+        const auto rank =
+            static_cast<std::ptrdiff_t>(quantile * static_cast<double>(samples.size() - 1));
+        std::nth_element(samples.begin(), samples.begin() + rank, samples.end());
+        return samples[static_cast<std::size_t>(rank)];
+    };
+    return std::max({at(0.99), 2 * at(0.5), 0.001});
+}
+
+}  // namespace swimscope::gui

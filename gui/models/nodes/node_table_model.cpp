@@ -1,0 +1,312 @@
+#include "gui/models/nodes/node_table_model.h"
+
+#include <algorithm>
+#include <iterator>
+#include <numeric>
+#include <utility>
+
+#include "gui/models/nodes/node_columns.h"
+#include "gui/models/nodes/node_order.h"
+#include "gui/models/nodes/node_summary.h"
+
+namespace swimscope::gui {
+
+NodeTableModel::NodeTableModel(QObject* parent) : QAbstractTableModel(parent) {}
+
+int NodeTableModel::rowCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : static_cast<int>(m_order.size());
+}
+
+int NodeTableModel::columnCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : ColumnCount;
+}
+
+QVariant NodeTableModel::data(const QModelIndex& index, int role) const {
+    if (!checkIndex(index, CheckIndexOption::IndexIsValid)) {
+        return {};
+    }
+    const NodeRecord& node = m_store.at(m_order[static_cast<std::size_t>(index.row())]);
+    if (role == HighlightRole) {
+        const int record = m_order[static_cast<std::size_t>(index.row())];
+        return ((m_highlighted.value(record) | m_fading.value(record)) &
+                nodeColumn(index.column()).changeFlag) != 0;
+    }
+    if (role == RecordRole) {
+        return QVariant::fromValue(static_cast<void*>(const_cast<NodeRecord*>(&node)));
+    }
+    return nodeCellData(node, index.column(), role, m_now);
+}
+
+QVariant NodeTableModel::headerData(int section, Qt::Orientation orientation, int role) const {
+    return orientation == Qt::Horizontal && section >= 0 && section < ColumnCount
+               ? nodeHeaderData(section, role)
+               : QVariant();
+}
+
+void NodeTableModel::sort(int column, Qt::SortOrder order) {
+    m_sortColumn = column >= 0 && column < ColumnCount ? column : StateColumn;
+    m_sortOrder = column >= 0 ? order : Qt::AscendingOrder;
+    m_orderStale = false;
+    setRows(sorted(m_order));
+}
+
+void NodeTableModel::apply(const std::vector<events::EventRecord>& reports) {
+    for (const events::EventRecord& report : reports) {
+        m_store.apply(report);
+    }
+    m_now = m_labTime ? referenceTime() : std::max(m_now, m_store.now());
+    flush();
+}
+
+void NodeTableModel::clear() {
+    beginResetModel();
+    m_store.clear();
+    m_labTime.reset();
+    m_order.clear();
+    m_rows.clear();
+    m_highlighted.clear();
+    m_fading.clear();
+    endResetModel();
+    m_scale = 1;
+    recount();
+    Q_EMIT countsChanged();
+}
+
+QString NodeTableModel::setFilter(const QString& text) {
+    NodeFilter::Parsed parsed = NodeFilter::parse(text);
+    m_filterIncomplete = parsed.incomplete;
+    if (!parsed.error.isEmpty()) {
+        return parsed.error;
+    }
+    if (QString hint = fieldHint(m_store, text, parsed.filter); !hint.isEmpty()) {
+        m_filterIncomplete = true;
+        return hint;
+    }
+    m_filter = std::move(parsed.filter);
+    m_filterText = text;
+    setRows(sorted(matchingRecords()));
+    Q_EMIT countsChanged();
+    return {};
+}
+
+QString NodeTableModel::filterText() const {
+    return m_filterText;
+}
+
+FilterVocabulary NodeTableModel::vocabulary() const {
+    return collectVocabulary(m_store);
+}
+
+void NodeTableModel::fadeHighlights() {
+    const ChangedCells expired = std::exchange(m_fading, std::exchange(m_highlighted, {}));
+    emitHighlightsChanged(expired);
+}
+
+void NodeTableModel::addHighlights(const ChangedCells& values) {
+    for (auto value = values.begin(); value != values.end(); ++value) {
+        m_highlighted[value.key()] |= value.value();
+    }
+    if (!values.isEmpty()) {
+        Q_EMIT highlightsAdded();
+    }
+}
+
+void NodeTableModel::emitHighlightsChanged(const ChangedCells& cells) {
+    for (auto cell = cells.begin(); cell != cells.end(); ++cell) {
+        const int row = m_rows[static_cast<std::size_t>(cell.key())];
+        if (row >= 0) {
+            Q_EMIT dataChanged(index(row, 0), index(row, ColumnCount - 1), {HighlightRole});
+        }
+    }
+}
+
+void NodeTableModel::setLabTime(base::Instant instant) {
+    m_labTime = m_store.toWallTime(instant);
+}
+
+QString NodeTableModel::stoppedViewpoint() const {
+    return m_labTime && totalCount() == 0 ? m_store.localName() : QString();
+}
+
+qint64 NodeTableModel::referenceTime() const {
+    return m_labTime.value_or(m_now);
+}
+
+void NodeTableModel::tick(qint64 now) {
+    m_now = m_labTime ? referenceTime() : std::max(now, m_store.now());
+    if (std::exchange(m_scaleStale, false)) {
+        m_scale = computeSparklineScale(m_store).value_or(m_scale);
+    }
+    if (m_orderStale && !m_frozen) {
+        m_orderStale = false;
+        setRows(sorted(m_order));
+    }
+    if (m_filter.isTimeDependent()) {
+        // Whoever was not heard for some time comes to match, or does not any more.
+        setRows(m_frozen ? visibleRecords(allRecords()) : sorted(matchingRecords()));
+    }
+    if (!m_order.empty()) {
+        // The two that age stand side by side; nothing else is painted again.
+        const int last = rowCount() - 1;
+        Q_EMIT dataChanged(index(0, TimeInState), index(last, LastSeen),
+                           {Qt::DisplayRole, Qt::ToolTipRole, Qt::AccessibleTextRole});
+    }
+}
+
+void NodeTableModel::setOrderFrozen(bool frozen) {
+    m_frozen = frozen;
+    if (!frozen && m_orderStale) {
+        m_orderStale = false;
+        setRows(sorted(m_order));
+    }
+}
+
+void NodeTableModel::remove(const std::vector<bool>& marked) {
+    std::vector<int> target = m_order;
+    std::erase_if(target, [&](int i) { return marked[static_cast<std::size_t>(i)]; });
+    setRows(std::move(target));
+    m_highlighted.clear();
+    m_fading.clear();
+    const std::vector<int> moved = m_store.remove(marked);
+    for (int& record : m_order) {
+        record = moved[static_cast<std::size_t>(record)];
+    }
+    rebuildRowIndex();
+    recount();
+    Q_EMIT countsChanged();
+}
+
+int NodeTableModel::totalCount() const {
+    return m_store.size();
+}
+
+int NodeTableModel::countByState(MemberState state) const {
+    return m_counts.states[static_cast<std::size_t>(state)];
+}
+
+const NodeRecord* NodeTableModel::record(const QString& name) const {
+    const int found = m_store.find(name);
+    return found < 0 ? nullptr : &m_store.at(found);
+}
+
+int NodeTableModel::rowOf(const QString& name) const {
+    const int found = m_store.find(name);
+    return found < 0 ? -1 : m_rows[static_cast<std::size_t>(found)];
+}
+
+QStringList NodeTableModel::nodeNames() const {
+    const std::vector<int>& ranks = m_store.nameRanks();
+    QStringList names;
+    names.resize(m_store.size());
+    for (int i = 0; i < m_store.size(); ++i) {
+        names[ranks[static_cast<std::size_t>(i)]] = m_store.at(i).name;
+    }
+    return names;
+}
+
+std::vector<ReportedStateRow> NodeTableModel::reportedStates(const QString& name) const {
+    return m_store.reportedStates(name);
+}
+
+double NodeTableModel::sparklineScale() const {
+    return m_scale;
+}
+
+void NodeTableModel::flush() {
+    const NodeStore::Changes changes = m_store.takeChanges();
+    if (changes.touched.empty() && !changes.connectionChanged) {
+        return;
+    }
+    m_rows.resize(static_cast<std::size_t>(m_store.size()), -1);
+    m_orderStale = true;
+    m_scaleStale = m_scaleStale || changes.rttsChanged;
+    if (changes.statesChanged || visibilityChanged(changes.touched)) {
+        std::vector<int> target = visibleRecords(changes.touched);
+        if (!m_frozen) {
+            target = sorted(std::move(target));
+            m_orderStale = false;
+        }
+        setRows(std::move(target));
+    }
+    addHighlights(changes.changedFields);
+    emitRowsChanged(changes.touched);
+    if (changes.connectionChanged && !m_order.empty()) {
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
+    }
+    // By name, because a slot may lead to another change of the records.
+    QStringList names;
+    for (const int record : changes.touched) {
+        names.append(m_store.at(record).name);
+    }
+    if (changes.pendingRemovals) {
+        remove(m_store.pendingRemovals());
+    } else if (changes.statesChanged || changes.connectionChanged) {
+        recount();
+        Q_EMIT countsChanged();
+    }
+    // Peers of a lab invent names for nothing, and what is left of them must not pile up. A quarter
+    // goes at once, or every further one would walk the whole table.
+    if (m_counts.reaped > kMaxReaped && !m_store.hasClusterStatus()) {
+        remove(m_store.oldestReaped(m_counts.reaped - kMaxReaped * 3 / 4));
+    }
+    for (const QString& name : names) {
+        Q_EMIT nodeChanged(name);
+    }
+}
+
+bool NodeTableModel::visibilityChanged(const std::vector<int>& touched) const {
+    return std::any_of(touched.begin(), touched.end(), [&](int i) {
+        return matchesFilter(i) != (m_rows[static_cast<std::size_t>(i)] >= 0);
+    });
+}
+
+std::vector<int> NodeTableModel::visibleRecords(const std::vector<int>& touched) const {
+    std::vector<int> target;
+    target.reserve(m_order.size() + touched.size());
+    std::copy_if(m_order.begin(), m_order.end(), std::back_inserter(target),
+                 [&](int i) { return matchesFilter(i); });
+    std::copy_if(touched.begin(), touched.end(), std::back_inserter(target), [&](int i) {
+        return m_rows[static_cast<std::size_t>(i)] < 0 && matchesFilter(i);
+    });
+    return target;
+}
+
+std::vector<int> NodeTableModel::allRecords() const {
+    std::vector<int> all(static_cast<std::size_t>(m_store.size()));
+    std::iota(all.begin(), all.end(), 0);
+    return all;
+}
+
+std::vector<int> NodeTableModel::matchingRecords() const {
+    std::vector<int> found = allRecords();
+    std::erase_if(found, [this](int i) { return !matchesFilter(i); });
+    return found;
+}
+
+bool NodeTableModel::matchesFilter(int record) const {
+    return m_filter.matches(m_store.at(record), m_now);
+}
+
+std::vector<int> NodeTableModel::sorted(std::vector<int> indexes) const {
+    return sortNodes(m_store, std::move(indexes), m_sortColumn, m_sortOrder);
+}
+
+void NodeTableModel::recount() {
+    m_counts = {};
+    for (int i = 0; i < m_store.size(); ++i) {
+        const NodeRecord& record = m_store.at(i);
+        ++m_counts.states[static_cast<std::size_t>(record.state())];
+        m_counts.reaped += record.reapedAt ? 1 : 0;
+        if (record.memberStatus && (record.memberStatus->role()->product == "Consul" ||
+                                    record.memberStatus->role()->product == "Nomad")) {
+            m_counts.populatedColumns << Type << Build << Datacenter;
+            if (!record.memberStatus->role()->segment.empty()) {
+                m_counts.populatedColumns << Segment;
+            }
+        }
+    }
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_node_table_model.cpp"

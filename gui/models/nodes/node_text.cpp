@@ -1,0 +1,115 @@
+#include "gui/models/nodes/node_text.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+
+#include "gui/models/common/text_format.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+constexpr int kTagsChars = 200;
+
+struct NodeRow {
+    Q_DECLARE_TR_FUNCTIONS(NodeRow)
+};
+
+qint64 timeInState(const NodeRecord& record, qint64 now) {
+    return std::max<qint64>(0, now - record.since);
+}
+
+bool hasLeftOrBeenReaped(const NodeRecord& record) {
+    return record.state() == MemberState::Left || record.reapedAt;
+}
+
+}  // namespace
+
+QString stateText(const NodeRecord& record) {
+    if (record.state() == MemberState::Alive && record.serfStatus == QLatin1String("leaving")) {
+        return NodeRow::tr("leaving");
+    }
+    return TextFormat::stateLabel(record.state());
+}
+
+QString describeSuspecter(const Suspecter& suspecter) {
+    QString sourceText;
+    switch (suspecter.source) {
+        case Suspecter::Source::Direct:
+            sourceText = NodeRow::tr("first hand");
+            break;
+        case Suspecter::Source::Gossip:
+            sourceText = NodeRow::tr("by gossip");
+            break;
+        case Suspecter::Source::MemberList:
+            sourceText = NodeRow::tr("by its table");
+            break;
+        case Suspecter::Source::SecondHand:
+            sourceText = NodeRow::tr("passed on");
+            break;
+    }
+    return suspecter.declaredDead
+               ? NodeRow::tr("%1 declared it dead (%2)").arg(suspecter.name, sourceText)
+               : NodeRow::tr("%1 suspects it (%2)").arg(suspecter.name, sourceText);
+}
+
+QString suspectedByText(const NodeRecord& record) {
+    const QStringList names = record.suspecterNames();
+    const auto unnamed = record.suspecterCount - static_cast<int>(names.size());
+    return names.join(QStringLiteral(", ")) +
+           (unnamed > 0 ? QStringLiteral(" +%1").arg(unnamed) : QString());
+}
+
+QString tagsText(const NodeRecord& record) {
+    return record.tags.empty() ? TextFormat::metadata(record.meta, kTagsChars)
+                               : TextFormat::tags(record.tags);
+}
+
+std::optional<double> displayedRtt(const NodeRecord& record) {
+    if (record.isLocal || hasLeftOrBeenReaped(record) || record.state() == MemberState::Dead) {
+        return std::nullopt;
+    }
+    return record.currentRtt();
+}
+
+std::optional<double> displayedLoss(const NodeRecord& record) {
+    if (record.isLocal || hasLeftOrBeenReaped(record)) {
+        return std::nullopt;
+    }
+    return record.state() == MemberState::Dead ? std::optional<double>(100) : record.lossPercent();
+}
+
+QString accessibleSummary(const NodeRecord& record, qint64 now) {
+    QString text = NodeRow::tr("%1, %2 for %3")
+                       .arg(record.name, stateText(record),
+                            TextFormat::age(timeInState(record, now), record.sinceIsUpperBound));
+    if (record.isLocal) {
+        text += NodeRow::tr(", this is us");
+    }
+    if (!record.suspectedBy.empty()) {
+        text += NodeRow::tr(", accused by %1").arg(suspectedByText(record));
+    }
+    if (record.hasDisagreement()) {
+        text += NodeRow::tr(", %1 of %2 observers agree")
+                    .arg(record.agreeingCount())
+                    .arg(record.observerCount());
+    }
+    if (record.verdict.indirect) {
+        text += NodeRow::tr(", not asked or no answer");
+    }
+    if (record.reapedAt) {
+        text += record.memberStatus
+                    ? NodeRow::tr(", forgotten by the cluster since %1")
+                          .arg(TextFormat::startTime(*record.reapedAt, record.reapedAtIsUpperBound))
+                    : NodeRow::tr(", forgotten by our member");
+    }
+    if (record.isAcknowledged()) {
+        text += NodeRow::tr(", acknowledged");
+    }
+    if (record.demo && !record.running) {
+        text += NodeRow::tr(", stopped by you");
+    }
+    return text;
+}
+
+}  // namespace swimscope::gui

@@ -1,0 +1,213 @@
+#include "gui/models/nodes/reported_state_model.h"
+
+#include <algorithm>
+#include <limits>
+#include <map>
+#include <tuple>
+#include <utility>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/member_views/member_views_text.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+/// What an observer holds; all that do not list the node hold the same.
+using StateKey = std::pair<bool, poller::ReportedState>;
+
+StateKey makeStateKey(const ReportedStateRow& entry) {
+    return entry.listed ? StateKey{true, entry.state} : StateKey{};
+}
+
+bool isDown(const StateKey& key) {
+    return !key.first || key.second == poller::ReportedState::Dead ||
+           key.second == poller::ReportedState::Left;
+}
+
+/// What most hold, as MemberStatus::agreeing counts them: who does not list a node agrees with
+/// whoever holds it gone.
+StateKey findMajority(const std::map<StateKey, int>& groups) {
+    const auto unlisted = groups.find(StateKey{});
+    const auto size = [&](const auto& group) {
+        const bool joined = group.first.first && isDown(group.first) && unlisted != groups.end();
+        return group.second + (joined ? unlisted->second : 0);
+    };
+    return std::max_element(groups.begin(), groups.end(),
+                            [&](const auto& a, const auto& b) { return size(a) < size(b); })
+        ->first;
+}
+
+std::optional<Suspecter::Source> findSuspicionSource(const ReportedStateRow& entry,
+                                                     const NodeRecord& record) {
+    const bool suspects = entry.listed && (entry.state == poller::ReportedState::Suspect ||
+                                           entry.state == poller::ReportedState::Dead);
+    if (!suspects) {
+        return std::nullopt;
+    }
+    const auto named =
+        std::find_if(record.suspectedBy.begin(), record.suspectedBy.end(),
+                     [&](const Suspecter& suspecter) { return suspecter.name == entry.observer; });
+    return named == record.suspectedBy.end() ? Suspecter::Source::MemberList : named->source;
+}
+
+}  // namespace
+
+std::vector<ReportedStateRow> collectReportedStates(
+    const diagnosis::ViewMatrix& matrix, std::size_t member, const NodeRecord& record,
+    const std::function<qint64(base::Instant)>& toWallTime) {
+    std::vector<ReportedStateRow> entries;
+    std::map<StateKey, int> groups;
+    std::uint32_t newest = 0;
+    for (std::size_t observer = 0; observer < matrix.observers().size(); ++observer) {
+        const diagnosis::ViewCell cell = matrix.cell(member, observer);
+        ReportedStateRow entry;
+        entry.observer = TextFormat::nodeName(matrix.observers()[observer]);
+        entry.isSelf = entry.observer == record.name;
+        entry.isResponding = matrix.isResponding(observer);
+        entry.listed = cell.listed;
+        entry.state = cell.state;
+        entry.incarnation = cell.incarnation;
+        entry.metadataDiffers = cell.hasMinorityMeta;
+        entry.since = toWallTime(cell.since);
+        entry.sinceIsUpperBound = cell.sinceIsUpperBound;
+        entry.answeredAt = toWallTime(matrix.view(observer)->receivedAt);
+        entry.suspicionSource = findSuspicionSource(entry, record);
+        groups[makeStateKey(entry)] += entry.isResponding ? 1 : 0;
+        newest = std::max(newest, entry.incarnation);
+        entries.push_back(std::move(entry));
+    }
+    if (entries.empty()) {
+        return entries;
+    }
+    const StateKey majority = findMajority(groups);
+    for (ReportedStateRow& entry : entries) {
+        const bool agrees = makeStateKey(entry) == majority || (!entry.listed && isDown(majority));
+        entry.dissents = entry.isResponding && !agrees;
+        entry.hasOldIncarnation = entry.listed && entry.incarnation < newest;
+    }
+    const auto sortKey = [&groups](const ReportedStateRow& entry) {
+        const int group = entry.dissents ? groups.at(makeStateKey(entry))
+                          : entry.metadataDiffers || entry.hasOldIncarnation
+                              ? std::numeric_limits<int>::max() - 1
+                              : std::numeric_limits<int>::max();
+        return std::tuple(!entry.isResponding, group, -static_cast<int>(entry.state), entry.since);
+    };
+    std::stable_sort(entries.begin(), entries.end(),
+                     [&sortKey](const ReportedStateRow& a, const ReportedStateRow& b) {
+                         return sortKey(a) < sortKey(b);
+                     });
+    return entries;
+}
+
+ReportedStateModel::ReportedStateModel(QObject* parent) : QAbstractListModel(parent) {}
+
+int ReportedStateModel::rowCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : static_cast<int>(m_entries.size());
+}
+
+void ReportedStateModel::setEntries(std::vector<ReportedStateRow> entries, qint64 now) {
+    const bool aged = std::exchange(m_now, now) / 1000 != now / 1000;
+    if (entries.size() != m_entries.size()) {
+        beginResetModel();
+        m_entries = std::move(entries);
+        endResetModel();
+        return;
+    }
+    const bool differs = entries != m_entries;
+    m_entries = std::move(entries);
+    if (!m_entries.empty() && (differs || aged)) {
+        Q_EMIT dataChanged(index(0), index(rowCount() - 1));
+    }
+}
+
+int ReportedStateModel::dissenterCount() const {
+    return static_cast<int>(std::count_if(m_entries.begin(), m_entries.end(),
+                                          [](const ReportedStateRow& w) { return w.dissents; }));
+}
+
+namespace {
+
+QString remarkText(const ReportedStateRow& entry) {
+    if (!entry.isResponding) {
+        return ReportedStateModel::tr("earlier", "said before it stopped to answer");
+    }
+    if (entry.metadataDiffers) {
+        return ReportedStateModel::tr("other metadata");
+    }
+    if (entry.isSelf) {
+        return ReportedStateModel::tr("itself");
+    }
+    if (entry.suspicionSource) {
+        switch (*entry.suspicionSource) {
+            case Suspecter::Source::Direct:
+                return ReportedStateModel::tr("first hand");
+            case Suspecter::Source::Gossip:
+                return ReportedStateModel::tr("by gossip");
+            case Suspecter::Source::MemberList:
+                return ReportedStateModel::tr("by table");
+            case Suspecter::Source::SecondHand:
+                break;
+        }
+        return ReportedStateModel::tr("passed on");
+    }
+    return entry.hasOldIncarnation ? ReportedStateModel::tr("not heard yet") : QString();
+}
+
+QString reportedStateText(const ReportedStateRow& entry) {
+    return entry.listed ? ReportedStateModel::tr("%1 (%2)", "a state at an incarnation")
+                              .arg(MemberViewsText::stateLabel(entry.state))
+                              .arg(entry.incarnation)
+                        : ReportedStateModel::tr("not listed");
+}
+
+}  // namespace
+
+QString ReportedStateModel::accessibleText(const ReportedStateRow& entry) const {
+    QString text = entry.listed
+                       ? tr("%1: %2 for %3")
+                             .arg(entry.observer, reportedStateText(entry),
+                                  TextFormat::age(m_now - entry.since, entry.sinceIsUpperBound))
+                       : tr("%1: %2").arg(entry.observer, reportedStateText(entry));
+    if (const QString remark = remarkText(entry); !remark.isEmpty()) {
+        text += tr(", %1").arg(remark);
+    }
+    return text;
+}
+
+QVariant ReportedStateModel::data(const QModelIndex& index, int role) const {
+    if (!checkIndex(index, CheckIndexOption::IndexIsValid)) {
+        return {};
+    }
+    const ReportedStateRow& entry = m_entries[static_cast<std::size_t>(index.row())];
+    switch (role) {
+        case Qt::DisplayRole:
+        case ObserverRole:
+            return entry.observer;
+        case StateTextRole:
+            return reportedStateText(entry);
+        case RemarkRole:
+            return remarkText(entry);
+        case AgeRole:
+            // Since when somebody does not list it nobody saw.
+            return entry.listed
+                       ? (entry.sinceIsUpperBound ? QStringLiteral("> ") : QString()) +
+                             TextFormat::shortDuration(std::max<qint64>(0, m_now - entry.since))
+                       : QString();
+        case EntryRole:
+            return QVariant::fromValue(static_cast<void*>(const_cast<ReportedStateRow*>(&entry)));
+        case Qt::AccessibleTextRole:
+            return accessibleText(entry);
+        case Qt::ToolTipRole:
+            return TextFormat::toolTip(
+                accessibleText(entry) + QLatin1Char('\n') +
+                tr("Its table was read %1 ago")
+                    .arg(TextFormat::duration(std::max<qint64>(0, m_now - entry.answeredAt))));
+        default:
+            return {};
+    }
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_reported_state_model.cpp"

@@ -1,0 +1,127 @@
+#include "gui/models/status/alert_policy.h"
+
+#include "gui/models/common/engine_text.h"
+#include "gui/models/status/findings_model.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+using diagnosis::CauseCode;
+using diagnosis::Severity;
+
+/// Of the members, how many suspects are worth a call, and how many at least.
+constexpr std::size_t kSuspectRatioDivisor = 10;
+constexpr std::size_t kMinSuspects = 3;
+
+/// Whether somebody wants to be called for it: members that are gone or cut off, at any severity
+/// above a note, and whatever is critical.
+bool isAlertWorthy(const diagnosis::Finding& finding) {
+    switch (finding.cause) {
+        case CauseCode::Dead:
+        case CauseCode::Partition:
+        case CauseCode::Isolated:
+        case CauseCode::ConnectionLost:
+        case CauseCode::Hung:
+        case CauseCode::CrashLoop:
+            return finding.severity != Severity::Info;
+        default:
+            return finding.severity == Severity::Critical;
+    }
+}
+
+}  // namespace
+
+std::vector<AlertPolicy::Condition> AlertPolicy::collectConditions(
+    const diagnosis::ClusterStatus& status) {
+    // Who sees nothing knows nothing new of the members.
+    if (status.connectionLostSince) {
+        return {{QStringLiteral("blind"), Severity::Critical, capitalizedText(status.headline.text),
+                 status.connectionLostSince}};
+    }
+    std::vector<Condition> conditions;
+    for (const diagnosis::Finding& finding : status.findings) {
+        if (isAlertWorthy(finding) && !status.isAcknowledged(finding)) {
+            conditions.push_back({findingKey(finding), finding.severity,
+                                  capitalizedText(finding.text), finding.since});
+        }
+    }
+    const std::size_t suspects = status.counts.suspect;
+    if (conditions.empty() && suspects >= kMinSuspects &&
+        suspects * kSuspectRatioDivisor >= status.counts.all()) {
+        conditions.push_back(
+            {QStringLiteral("suspects"),
+             Severity::Warning,
+             tr("%n member(s) are suspected to be dead", nullptr, static_cast<int>(suspects)),
+             {}});
+    }
+    return conditions;
+}
+
+void AlertPolicy::track(const std::vector<Condition>& conditions, qint64 now, bool windowActive) {
+    for (const Condition& condition : conditions) {
+        const Occurrence fresh{condition.since, now, now, /*told=*/false};
+        Occurrence& occurrence = m_occurrences.try_emplace(condition.key, fresh).first->second;
+        if (occurrence.since != condition.since) {
+            occurrence = fresh;
+        }
+        if (!occurrence.notified && now - occurrence.last > kBatchDelayMs) {
+            occurrence.first = now;
+        }
+        occurrence.last = now;
+        occurrence.notified = occurrence.notified || windowActive;
+    }
+}
+
+std::optional<Alert> AlertPolicy::evaluate(const diagnosis::ClusterStatus& status, qint64 now,
+                                           bool windowActive) {
+    std::vector<Condition> conditions = collectConditions(status);
+    std::erase_if(conditions,
+                  [this](const Condition& condition) { return isMuted(condition.key); });
+    track(conditions, now, windowActive);
+    if (status.connectionLostSince) {
+        // Nothing ends while nobody sees it.
+        for (auto& [key, occurrence] : m_occurrences) {
+            occurrence.last = now;
+        }
+    }
+    std::erase_if(m_occurrences,
+                  [now](const auto& entry) { return now - entry.second.last > kDedupWindowMs; });
+    bool isDue = false;
+    Alert alert{Severity::Info, {}, {}};
+    for (const Condition& condition : conditions) {
+        const Occurrence& occurrence = m_occurrences[condition.key];
+        if (!occurrence.notified) {
+            isDue = isDue || now - occurrence.first >= kBatchDelayMs;
+            alert.severity = std::max(alert.severity, condition.severity);
+            alert.key = alert.lines.isEmpty() ? condition.key : alert.key;
+            alert.lines << condition.text;
+        }
+    }
+    if (!isDue || (m_lastAlert && now - *m_lastAlert < kMinIntervalMs)) {
+        return std::nullopt;
+    }
+    for (const Condition& condition : conditions) {
+        m_occurrences[condition.key].notified = true;
+    }
+    m_lastAlert = now;
+    if (const int more = static_cast<int>(alert.lines.size()) - kMaxLines; more > 0) {
+        alert.lines = alert.lines.mid(0, kMaxLines - 1) << tr("and %n more", nullptr, more + 1);
+    }
+    return alert;
+}
+
+void AlertPolicy::reset() {
+    m_occurrences.clear();
+    m_lastAlert.reset();
+}
+
+void AlertPolicy::mute(const QString& key, bool muted) {
+    if (muted) {
+        m_muted.insert(key);
+    } else {
+        m_muted.remove(key);
+    }
+}
+
+}  // namespace swimscope::gui

@@ -1,0 +1,2 @@
+swimscope_add_gui_layer(pages LINKS swimscope_widgets)
+swimscope_use_light_optimization(swimscope_pages)

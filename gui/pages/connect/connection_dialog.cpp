@@ -1,0 +1,336 @@
+#include "gui/pages/connect/connection_dialog.h"
+
+#include <QFrame>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QScreen>
+#include <QScrollArea>
+#include <QVBoxLayout>
+
+#include "gui/models/connection/key_store.h"
+#include "gui/pages/connect/connection_check.h"
+#include "gui/pages/connect/connection_form.h"
+#include "gui/pages/connect/profile_list.h"
+#include "gui/pages/diagnosis_panel.h"
+#include "gui/widgets/confirm_dialog.h"
+#include "gui/widgets/file_dialogs.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kScrollBarWidth = 16;
+constexpr QSize kInitialSize(920, 660);
+
+}  // namespace
+
+ConnectionDialog::ConnectionDialog(ProfileStore& store, KeyStore& vault, QWidget* parent)
+    : QDialog(parent), m_store(store), m_vault(vault) {
+    setObjectName(QStringLiteral("connectionDialog"));
+    m_profiles = new ProfileList(store, this);
+    QWidget* sheet = makeFormPanel();
+    m_scroll = makeScrollArea(this, QStringLiteral("connectionScroll"), sheet);
+    auto* sides = new QHBoxLayout;
+    sides->setSpacing(0);
+    sides->addWidget(m_profiles);
+    sides->addWidget(m_scroll, 1);
+    auto* column = makeColumn(this);
+    column->addLayout(sides, 1);
+    column->addWidget(makeFooter());
+    connectSignals();
+    retranslate();
+    editProfile(makeDefaultProfile());
+    m_form->edit(ConnectionForm::Field::Seeds).setFocus();
+    m_scroll->setMinimumWidth(sheet->minimumSizeHint().width() + kScrollBarWidth);
+    resize(kInitialSize.boundedTo(screen()->availableGeometry().size() * 9 / 10));
+    onWidgetEvents(*this, {QEvent::LanguageChange}, [this] {
+        retranslate();
+        validate();
+    });
+}
+
+QWidget* ConnectionDialog::makeFormPanel() {
+    QFrame* sheet = makePanel(this, QStringLiteral("connectionSheet"), "surface");
+    m_form = new ConnectionForm(m_vault, sheet);
+    m_check = new ConnectionCheck(*m_form, sheet);
+    auto* inside = new QVBoxLayout(sheet);
+    inside->setContentsMargins(20, 16, 20, 16);
+    inside->setSpacing(14);
+    inside->addWidget(m_form);
+    inside->addWidget(&m_check->panel());
+    inside->addStretch(1);
+    return sheet;
+}
+
+QWidget* ConnectionDialog::makeFooter() {
+    QFrame* footer = makePanel(this, QStringLiteral("connectionFoot"), "chrome");
+    m_failure = makeLabel(footer, QStringLiteral("connectionFailure"), TypeRole::Body, "error");
+    m_failure->setWordWrap(true);
+    m_failure->hide();
+    m_cancel = makeButton(footer, QStringLiteral("cancelButton"));
+    m_save = makeButton(footer, QStringLiteral("saveButton"));
+    m_connect = makeButton(footer, QStringLiteral("connectButton"), "primary");
+    m_connect->setDefault(true);
+    auto* row = new QHBoxLayout;
+    row->setSpacing(8);
+    row->addWidget(&m_check->button());
+    row->addWidget(&m_check->note(), 1);
+    row->addWidget(m_cancel);
+    row->addWidget(m_save);
+    row->addWidget(m_connect);
+    auto* column = new QVBoxLayout(footer);
+    column->setContentsMargins(20, 12, 20, 12);
+    column->setSpacing(8);
+    column->addWidget(m_failure);
+    column->addLayout(row);
+    connect(m_cancel, &QPushButton::clicked, this, &QDialog::reject);
+    connect(m_save, &QPushButton::clicked, this, &ConnectionDialog::save);
+    connect(m_connect, &QPushButton::clicked, this, &QDialog::accept);
+    return footer;
+}
+
+void ConnectionDialog::connectSignals() {
+    connect(m_profiles, &ProfileList::profileSelected, this, &ConnectionDialog::selectProfile);
+    connect(m_profiles, &ProfileList::copyRequested, this, &ConnectionDialog::copyProfile);
+    connect(m_profiles, &ProfileList::deleteRequested, this, &ConnectionDialog::deleteProfile);
+    connect(m_profiles, &ProfileList::importRequested, this, &ConnectionDialog::importProfile);
+    connect(m_profiles, &ProfileList::exportRequested, this, &ConnectionDialog::exportProfile);
+    connect(&m_vault, &KeyStore::fetched, this, &ConnectionDialog::onKeysLoaded);
+    connect(m_form, &ConnectionForm::settingsEdited, this, &ConnectionDialog::onSettingsEdited);
+    connect(m_form, &ConnectionForm::identityEdited, this, &ConnectionDialog::validate);
+    connect(m_check, &ConnectionCheck::requested, this, &ConnectionDialog::testRequested);
+    connect(m_check, &ConnectionCheck::cancelled, this, &ConnectionDialog::testCancelled);
+    connect(m_check, &ConnectionCheck::scrollRequested, this,
+            [this](QWidget* widget) { m_scroll->ensureWidgetVisible(widget); });
+}
+
+void ConnectionDialog::editProfile(const ClusterProfile& profile) {
+    m_baseline = profile;
+    m_check->reset();
+    m_form->fill(profile);
+    if (const ClusterProfile* saved = m_store.find(profile.id)) {
+        // Measured against the file, so that changes brought along can be saved.
+        const auto keys = profile.settings.keys;
+        m_baseline = *saved;
+        m_baseline.settings.keys = keys;
+    } else {
+        m_baseline = this->profile();
+        m_baseline.id.clear();
+    }
+    m_profiles->setSelectedId(m_baseline.id);
+    m_failure->hide();
+    validate();
+    if (!isVisible() && profile.settings.isMissingKeys()) {
+        m_form->edit(ConnectionForm::Field::Keys).setFocus();
+    }
+    if (!m_baseline.id.isEmpty() && profile.settings.keys.isEmpty()) {
+        m_vault.fetch(m_baseline.id);
+    }
+}
+
+ClusterProfile ConnectionDialog::profile() const {
+    ClusterProfile profile = m_form->profile();
+    profile.id = m_baseline.id;
+    return profile;
+}
+
+ConnectionSettings ConnectionDialog::settings() const {
+    return m_form->settings();
+}
+
+QString ConnectionDialog::validationError() const {
+    return m_form->validationError();
+}
+
+void ConnectionDialog::setFailure(const QString& message) {
+    m_failure->setText(message);
+    m_failure->setAccessibleName(message);
+    m_failure->setVisible(!message.isEmpty());
+}
+
+void ConnectionDialog::showProgress(int done, int total) {
+    m_check->showProgress(done, total);
+}
+
+void ConnectionDialog::showFindings(const diagnosis::EndpointDiagnoses& findings) {
+    m_check->showFindings(findings);
+}
+
+void ConnectionDialog::showTestError(const QString& message) {
+    m_check->showError(message);
+}
+
+void ConnectionDialog::done(int result) {
+    m_check->reset();
+    QDialog::done(result);
+}
+
+bool ConnectionDialog::isModified() const {
+    const ClusterProfile now = profile();
+    return profileToJson(now) != profileToJson(m_baseline) ||
+           now.settings.keys != m_baseline.settings.keys;
+}
+
+void ConnectionDialog::selectProfile(const QString& id) {
+    saveDraft();
+    if (m_drafts.contains(id)) {
+        const ClusterProfile draft = m_drafts.take(id);
+        editProfile(draft);
+        m_form->setKeysEdited(true);
+        validate();
+    } else {
+        const ClusterProfile* found = m_store.find(id);
+        editProfile(found ? *found : makeDefaultProfile());
+    }
+}
+
+/// Looking at another connection loses nothing that was typed into this one.
+void ConnectionDialog::saveDraft() {
+    if (m_baseline.id.isEmpty() || isModified()) {
+        m_drafts[m_baseline.id] = profile();
+    }
+}
+
+void ConnectionDialog::onKeysLoaded(const QString& id, const QVector<QByteArray>& keys) {
+    if (id != m_baseline.id || m_form->areKeysEdited() || keys == m_baseline.settings.keys) {
+        return;
+    }
+    m_baseline.settings.keys = keys;
+    m_form->fillKeys(keys);
+    validate();
+}
+
+void ConnectionDialog::save() {
+    ClusterProfile saved = profile();
+    const QVector<QByteArray> keys = saved.settings.keys;
+    const bool isNew = saved.id.isEmpty();
+    if (saved.name.isEmpty()) {
+        saved.name = !saved.settings.label.isEmpty() ? saved.settings.label
+                                                     : saved.settings.seeds.value(0, tr("Cluster"));
+    }
+    const QString error = m_store.save(saved);
+    if (!error.isEmpty()) {
+        return setFailure(error);
+    }
+    // Keys that a locked keyring did not give are not to be forgotten by it.
+    if (m_form->areKeysEdited() || (isNew && !keys.isEmpty())) {
+        m_vault.keep(saved.id, keys);
+    }
+    m_drafts.remove(saved.id);
+    m_baseline = saved;
+    m_baseline.settings.keys = keys;
+    m_form->onSaved(saved.name);
+    m_profiles->setSelectedId(saved.id);
+    validate();
+}
+
+void ConnectionDialog::copyProfile() {
+    QString copied;
+    const QString error = m_store.copy(m_baseline.id, copied);
+    if (!error.isEmpty()) {
+        return setFailure(error);
+    }
+    selectProfile(copied);
+}
+
+void ConnectionDialog::deleteProfile() {
+    const ClusterProfile* found = m_store.find(m_baseline.id);
+    if (!found) {
+        return;
+    }
+    const QString id = m_baseline.id;
+    const Confirmation question{tr("Delete a profile"),
+                                tr("Delete the profile %1?").arg(found->name),
+                                tr("Its keys are taken out of the keyring too. The cluster itself "
+                                   "notices nothing."),
+                                tr("Delete"),
+                                {}};
+    if (!ConfirmDialog::confirm(question, this)) {
+        return;
+    }
+    const QString error = m_store.remove(id);
+    if (!error.isEmpty()) {
+        return setFailure(error);
+    }
+    m_vault.remove(id);
+    m_drafts.remove(id);
+    editProfile(makeDefaultProfile());
+}
+
+void ConnectionDialog::importProfile() {
+    const QString path = chooseFileToOpen(*this, tr("Import a profile"),
+                                          {tr("Profiles (*.json)"), tr("All files (*)")});
+    if (path.isEmpty()) {
+        return;
+    }
+    QString imported;
+    const QString error = m_store.importFile(path, imported);
+    if (!error.isEmpty()) {
+        return setFailure(error);
+    }
+    selectProfile(imported);
+}
+
+void ConnectionDialog::exportProfile() {
+    const ClusterProfile* found = m_store.find(m_baseline.id);
+    if (!found) {
+        return;
+    }
+    const QString path = chooseFileToSave(*this, tr("Export the profile without its keys"),
+                                          datedFileName({found->name}) + QStringLiteral(".json"),
+                                          {tr("Profiles (*.json)"), tr("All files (*)")});
+    if (path.isEmpty()) {
+        return;
+    }
+    const QString error = m_store.exportFile(m_baseline.id, path);
+    if (!error.isEmpty()) {
+        setFailure(error);
+    }
+}
+
+void ConnectionDialog::onSettingsEdited() {
+    m_failure->hide();
+    // What was tested is no longer what stands there.
+    m_check->reset();
+    validate();
+}
+
+void ConnectionDialog::validate() {
+    m_form->validate();
+    const ConnectionSettings settings = m_form->settings();
+    m_connect->setEnabled(validationError().isEmpty());
+    m_connect->setToolTip(validationError());
+    m_connect->setAccessibleDescription(validationError());
+    m_connect->setText(settings.mode != AccessMode::Join ? tr("Watch the cluster")
+                       : settings.seeds.isEmpty()        ? tr("Start alone")
+                                                         : tr("Join the cluster"));
+    m_connect->setAccessibleName(m_connect->text());
+    updateSaveButton();
+    m_check->updateButton();
+}
+
+void ConnectionDialog::updateSaveButton() {
+    const QString reason = !validationError().isEmpty() ? validationError()
+                           : !m_baseline.id.isEmpty() && !isModified()
+                               ? tr("Nothing has changed since it was saved")
+                               : QString();
+    m_save->setText(m_baseline.id.isEmpty() ? tr("Save") : tr("Save changes"));
+    m_save->setAccessibleName(m_save->text());
+    m_save->setEnabled(reason.isEmpty());
+    m_save->setToolTip(reason);
+    m_save->setAccessibleDescription(reason);
+}
+
+void ConnectionDialog::retranslate() {
+    setWindowTitle(tr("Connect to a cluster"));
+    setAccessibleName(windowTitle());
+    m_cancel->setText(tr("Cancel"));
+    m_cancel->setAccessibleName(m_cancel->text());
+    m_check->retranslate();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_connection_dialog.cpp"

@@ -1,0 +1,117 @@
+#include "gui/pages/connect/connection_fields.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+
+#include "engine/base/key_parser.h"
+#include "engine/base/seed.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kMaxLabelBytes = 255;
+constexpr int kMaxNameBytes = 255;
+constexpr int kMaxMetaBytes = 512;
+/// Which one is meant when none is said is the session's to know.
+constexpr std::uint16_t kPlaceholderPort = 1;
+
+struct ConnectionFields {
+    Q_DECLARE_TR_FUNCTIONS(ConnectionFields)
+};
+
+QStringList splitTokens(const QString& text) {
+    static const QRegularExpression separators(QStringLiteral("[\\s,]+"));
+    return text.split(separators, Qt::SkipEmptyParts);
+}
+
+}  // namespace
+
+ParseResult<QStringList> parseSeeds(const QString& text) {
+    ParseResult<QStringList> result;
+    if (text.trimmed().isEmpty()) {
+        return result;
+    }
+    const std::string typed = text.toStdString();
+    for (const std::string& token : base::splitAddresses({&typed, 1})) {
+        const auto seed = base::parseSeed(token, kPlaceholderPort);
+        if (!seed && result.error.isEmpty()) {
+            result.error = QStringLiteral("%1: %2").arg(QString::fromStdString(token),
+                                                        engineText(seed.error()));
+        }
+        result.value << QString::fromStdString(token);
+    }
+    return result;
+}
+
+QString validateBind(const QString& text) {
+    const std::string typed = text.toStdString();
+    for (const std::string& token : base::splitAddresses({&typed, 1})) {
+        if (const auto address = base::parseIpPort(token, {}); !address) {
+            return engineText(address.error());
+        }
+    }
+    return {};
+}
+
+QString validateAdvertise(const QString& text) {
+    return splitTokens(text).size() > 1 ? ConnectionFields::tr("One address only")
+                                        : validateBind(text);
+}
+
+ParseResult<QVector<QByteArray>> parseKeys(const QString& text) {
+    if (text.trimmed().isEmpty()) {
+        return {};
+    }
+    const auto keys = base::parseKeys(text.toStdString());
+    if (!keys) {
+        return {{}, engineText(keys.error())};
+    }
+    ParseResult<QVector<QByteArray>> result;
+    for (const base::Bytes& key : *keys) {
+        result.value << toByteArray(key);
+    }
+    return result;
+}
+
+ParseResult<QMap<QString, QString>> parseTags(const QString& text) {
+    ParseResult<QMap<QString, QString>> result;
+    for (const QString& piece : splitTokens(text)) {
+        const auto equals = piece.indexOf(QLatin1Char('='));
+        if (equals <= 0) {
+            result.error = ConnectionFields::tr("%1: key=value is expected").arg(piece);
+            return result;
+        }
+        result.value.insert(piece.left(equals), piece.mid(equals + 1));
+    }
+    return result;
+}
+
+QString formatTags(const QMap<QString, QString>& tags) {
+    QStringList pairs;
+    for (auto tag = tags.begin(); tag != tags.end(); ++tag) {
+        pairs << tag.key() + QLatin1Char('=') + tag.value();
+    }
+    return pairs.join(QLatin1Char(' '));
+}
+
+QString validateLabel(const QString& text) {
+    return text.toUtf8().size() > kMaxLabelBytes
+               ? ConnectionFields::tr("At most %1 bytes").arg(kMaxLabelBytes)
+               : QString();
+}
+
+QString validateName(const QString& text) {
+    return text.toUtf8().size() > kMaxNameBytes
+               ? ConnectionFields::tr("At most %1 bytes").arg(kMaxNameBytes)
+               : QString();
+}
+
+QString validateMeta(const QString& text) {
+    return text.toUtf8().size() > kMaxMetaBytes
+               ? ConnectionFields::tr("At most %1 bytes").arg(kMaxMetaBytes)
+               : QString();
+}
+
+}  // namespace swimscope::gui

@@ -1,0 +1,445 @@
+#include "gui/pages/connect/connection_form.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QCoreApplication>
+#include <QFormLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QSignalBlocker>
+#include <QSysInfo>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include "gui/models/connection/key_store.h"
+#include "gui/pages/connect/connection_fields.h"
+#include "gui/pages/connect/mode_selector.h"
+#include "gui/widgets/style/cluster_color.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kFieldWidth = 240;
+constexpr int kLineHeight = 28;
+
+using Field = ConnectionForm::Field;
+
+QLineEdit* makeEdit(QWidget* parent, const QString& objectName) {
+    auto* edit = new QLineEdit(parent);
+    edit->setObjectName(objectName);
+    edit->setMinimumWidth(kFieldWidth);
+    setScaledHeight(*edit, kLineHeight);
+    return edit;
+}
+
+/// Only what can be seen of them: whether they are the cluster's shows when one opens an answer.
+QString describeKeys(const QString& typed, const QVector<QByteArray>& keys) {
+    static const QRegularExpression separators(QStringLiteral("[\\s,]+"));
+    if (keys.size() == 2 && typed.split(separators, Qt::SkipEmptyParts).size() == 1) {
+        return ConnectionForm::tr("One key, tried in hex and in base64");
+    }
+    QStringList sizes;
+    for (const QByteArray& key : keys) {
+        sizes << QString::number(key.size());
+    }
+    sizes.removeDuplicates();
+    const auto count = static_cast<int>(keys.size());
+    const QString remark = ConnectionForm::tr("%n key(s), %1 bytes", nullptr, count)
+                               .arg(sizes.join(QStringLiteral(" / ")));
+    return count < 2 ? remark : ConnectionForm::tr("%1; the first one encrypts").arg(remark);
+}
+
+bool needsAdvanced(const ConnectionSettings& settings) {
+    return settings.timing != QLatin1String("lan") || !settings.bind.isEmpty() ||
+           !settings.advertise.isEmpty() || !settings.tags.isEmpty() || !settings.meta.isEmpty();
+}
+
+}  // namespace
+
+ConnectionForm::ConnectionForm(KeyStore& vault, QWidget* parent) : QWidget(parent), m_vault(vault) {
+    setObjectName(QStringLiteral("connectionForm"));
+    m_form = new QFormLayout(this);
+    m_form->setContentsMargins(0, 0, 0, 0);
+    m_form->setHorizontalSpacing(16);
+    m_form->setVerticalSpacing(8);
+    m_form->setLabelAlignment(Qt::AlignLeft | Qt::AlignTop);
+    m_form->setFieldGrowthPolicy(QFormLayout::ExpandingFieldsGrow);
+    addIdentity();
+    addModeSelector();
+    addField(Field::Seeds, QStringLiteral("seeds"));
+    m_app = addChoice(QStringLiteral("dialect"), {});
+    addField(Field::Name, QStringLiteral("name"));
+    addField(Field::Label, QStringLiteral("label"));
+    addField(Field::Keys, QStringLiteral("keys"));
+    addKeysTools();
+    addAdvanced();
+    connect(m_timing.box, &QComboBox::currentIndexChanged, this, &ConnectionForm::changed);
+    connect(m_app.box, &QComboBox::currentIndexChanged, this, [this] {
+        m_requestedApp = m_app.box->currentData().toString();
+        changed();
+    });
+    connect(&vault, &KeyStore::warningChanged, this, &ConnectionForm::validate);
+    onLanguageChange(*this, [this] { retranslate(); });
+}
+
+void ConnectionForm::addIdentity() {
+    m_identity.label = makeLabel(this, QStringLiteral("titleLabel"), TypeRole::Body, "secondary");
+    setScaledHeight(*m_identity.label, kLineHeight);
+    m_identity.name = makeEdit(this, QStringLiteral("titleEdit"));
+    m_identity.label->setBuddy(m_identity.name);
+    m_identity.color = new QComboBox(this);
+    m_identity.color->setObjectName(QStringLiteral("colourChoice"));
+    for (const QString& color : clusterColors()) {
+        m_identity.color->addItem(QIcon(clusterSwatch(clusterColor(color), 14)), QString(), color);
+    }
+    m_identity.color->setFixedWidth(64);
+    setScaledHeight(*m_identity.color, kLineHeight);
+    m_identity.production = new QCheckBox(this);
+    m_identity.production->setObjectName(QStringLiteral("productionBox"));
+    auto* line = new QHBoxLayout;
+    line->setSpacing(12);
+    line->addWidget(m_identity.name, 1);
+    line->addWidget(m_identity.color);
+    line->addWidget(m_identity.production);
+    m_form->addRow(m_identity.label, line);
+    connect(m_identity.name, &QLineEdit::textChanged, this, &ConnectionForm::identityEdited);
+    connect(m_identity.color, &QComboBox::currentIndexChanged, this,
+            &ConnectionForm::identityEdited);
+    connect(m_identity.production, &QCheckBox::toggled, this, &ConnectionForm::identityEdited);
+}
+
+void ConnectionForm::addModeSelector() {
+    m_modeLabel = makeLabel(this, QStringLiteral("contactLabel"), TypeRole::Body, "secondary");
+    setScaledHeight(*m_modeLabel, kLineHeight);
+    m_modeSelector = new ModeSelector(this);
+    m_form->addRow(m_modeLabel, m_modeSelector);
+    connect(m_modeSelector, &ModeSelector::modeChanged, this, &ConnectionForm::changed);
+}
+
+void ConnectionForm::addField(Field which, const QString& objectName) {
+    auto* box = new QWidget(this);
+    box->setObjectName(objectName + QStringLiteral("Box"));
+    auto* column = new QVBoxLayout(box);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(2);
+    Row& field = m_fields[static_cast<std::size_t>(which)];
+    field = {makeLabel(this, objectName + QStringLiteral("Label"), TypeRole::Body, "secondary"),
+             makeEdit(box, objectName + QStringLiteral("Edit")),
+             makeLabel(box, objectName + QStringLiteral("Hint"), TypeRole::Small, "hint")};
+    field.hint->setWordWrap(true);
+    // These say something even when all is well: what is typed next stays where it is when that
+    // comes or goes.
+    QSizePolicy policy = field.hint->sizePolicy();
+    policy.setRetainSizeWhenHidden(which == Field::Seeds || which == Field::Keys);
+    field.hint->setSizePolicy(policy);
+    field.label->setBuddy(field.edit);
+    setScaledHeight(*field.label, kLineHeight);
+    column->addWidget(field.edit);
+    column->addWidget(field.hint);
+    m_form->addRow(field.label, box);
+    connect(field.edit, &QLineEdit::textChanged, this, &ConnectionForm::changed);
+}
+
+ConnectionForm::Choice ConnectionForm::addChoice(const QString& objectName,
+                                                 const QStringList& values) {
+    QLabel* label =
+        makeLabel(this, objectName + QStringLiteral("Label"), TypeRole::Body, "secondary");
+    auto* choice = new QComboBox(this);
+    choice->setObjectName(objectName + QStringLiteral("Choice"));
+    for (const QString& value : values) {
+        choice->addItem(value, value);
+    }
+    choice->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    setScaledHeight(*choice, kLineHeight);
+    setScaledHeight(*label, kLineHeight);
+    label->setBuddy(choice);
+    m_form->addRow(label, choice);
+    return {label, choice};
+}
+
+void ConnectionForm::addKeysTools() {
+    QLineEdit& keys = edit(Field::Keys);
+    keys.setEchoMode(QLineEdit::Password);
+    keys.setInputMethodHints(Qt::ImhSensitiveData | Qt::ImhNoPredictiveText);
+    auto* show = makeIconButton(this, QStringLiteral("showKeysButton"), QStringLiteral("peek"));
+    show->setCheckable(true);
+    // The button stands beside its field, in the same line of the form.
+    auto* box = keys.parentWidget();
+    auto* column = qobject_cast<QVBoxLayout*>(box->layout());
+    auto* line = new QHBoxLayout;
+    line->setSpacing(4);
+    column->removeWidget(&keys);
+    line->addWidget(&keys, 1);
+    line->addWidget(show);
+    column->insertLayout(0, line);
+    m_keyringWarning = makeLabel(box, QStringLiteral("vaultNotice"), TypeRole::Small, "hint");
+    m_keyringWarning->setWordWrap(true);
+    column->addWidget(m_keyringWarning);
+    connect(&keys, &QLineEdit::textEdited, this, [this] {
+        m_keys = {/*edited=*/true, /*required=*/false};
+    });
+    connect(show, &QToolButton::toggled, this, [&keys, show](bool visible) {
+        keys.setEchoMode(visible ? QLineEdit::Normal : QLineEdit::Password);
+        show->setIcon(icon(visible ? QStringLiteral("eye-off") : QStringLiteral("peek"),
+                           IconTone::Secondary));
+    });
+    onLanguageChange(*this, [show] {
+        show->setToolTip(tr("Show or hide the keys"));
+        show->setAccessibleName(show->toolTip());
+    });
+}
+
+void ConnectionForm::addAdvanced() {
+    m_advanced = makeButton(this, QStringLiteral("advancedButton"), "link");
+    m_form->addRow(nullptr, m_advanced);
+    m_timing = addChoice(QStringLiteral("timing"),
+                         {QStringLiteral("lan"), QStringLiteral("wan"), QStringLiteral("local")});
+    addField(Field::Bind, QStringLiteral("bind"));
+    addField(Field::Advertise, QStringLiteral("advertise"));
+    addField(Field::Tags, QStringLiteral("tags"));
+    addField(Field::Metadata, QStringLiteral("metadata"));
+    connect(m_advanced, &QPushButton::clicked, this,
+            [this] { setAdvancedVisible(!m_advancedVisible); });
+}
+
+void ConnectionForm::setAdvancedVisible(bool visible) {
+    m_advancedVisible = visible;
+    m_form->setRowVisible(m_timing.box, visible);
+    for (const Field field : {Field::Bind, Field::Advertise, Field::Tags, Field::Metadata}) {
+        m_form->setRowVisible(edit(field).parentWidget(), visible);
+    }
+    m_advanced->setText(visible ? tr("Fewer settings")
+                                : tr("Advanced: timing, bind, advertise, tags, metadata"));
+    m_advanced->setAccessibleName(m_advanced->text());
+}
+
+void ConnectionForm::changed() {
+    if (!m_filling) {
+        Q_EMIT settingsEdited();
+    }
+}
+
+void ConnectionForm::fill(const ClusterProfile& profile) {
+    const ConnectionSettings& settings = profile.settings;
+    m_filling = true;
+    m_identity.name->setText(profile.name);
+    fillColor(profile.color);
+    m_identity.production->setChecked(profile.production);
+    m_modeSelector->setMode(settings.mode);
+    edit(Field::Seeds).setText(settings.seeds.join(QStringLiteral(", ")));
+    edit(Field::Name).setText(settings.name);
+    edit(Field::Label).setText(settings.label);
+    edit(Field::Bind).setText(settings.bind);
+    edit(Field::Advertise).setText(settings.advertise);
+    edit(Field::Tags).setText(formatTags(settings.tags));
+    edit(Field::Metadata).setText(settings.meta);
+    m_requestedApp = settings.app;
+    fillAppChoices();
+    m_timing.box->setCurrentIndex(qMax(0, m_timing.box->findData(settings.timing)));
+    fillKeys(settings.keys);
+    m_keys = {/*edited=*/false, settings.encrypted};
+    m_filling = false;
+    setAdvancedVisible(needsAdvanced(settings));
+}
+
+/// A file may name one that is not among ours.
+void ConnectionForm::fillColor(const QString& color) {
+    QComboBox& colors = *m_identity.color;
+    int index = color.isEmpty() ? 0 : colors.findData(color);
+    if (index < 0) {
+        colors.addItem(QIcon(clusterSwatch(clusterColor(color), 14)), QString(), color);
+        index = colors.count() - 1;
+    }
+    colors.setCurrentIndex(index);
+}
+
+void ConnectionForm::fillKeys(const QVector<QByteArray>& keys) {
+    QStringList texts;
+    for (const QByteArray& key : keys) {
+        texts << QString::fromLatin1(key.toBase64());
+    }
+    const QSignalBlocker blocker(edit(Field::Keys));
+    edit(Field::Keys).setText(texts.join(QLatin1Char(' ')));
+}
+
+void ConnectionForm::onSaved(const QString& name) {
+    m_identity.name->setText(name);
+    m_keys.edited = false;
+}
+
+ClusterProfile ConnectionForm::profile() const {
+    ClusterProfile profile;
+    profile.name = m_identity.name->text().simplified();
+    // The first one is the theme's own, which a file does not name.
+    profile.color = m_identity.color->currentIndex() <= 0
+                        ? QString()
+                        : m_identity.color->currentData().toString();
+    profile.production = m_identity.production->isChecked();
+    profile.settings = settings();
+    return profile;
+}
+
+ConnectionSettings ConnectionForm::settings() const {
+    ConnectionSettings settings;
+    settings.mode = m_modeSelector->mode();
+    settings.seeds = parseSeeds(edit(Field::Seeds).text()).value;
+    settings.name = edit(Field::Name).text().trimmed();
+    settings.bind = edit(Field::Bind).text().trimmed();
+    settings.advertise = edit(Field::Advertise).text().trimmed();
+    settings.label = edit(Field::Label).text();
+    settings.keys = parseKeys(edit(Field::Keys).text()).value;
+    settings.encrypted = m_keys.required || !settings.keys.isEmpty();
+    settings.timing = m_timing.box->currentData().toString();
+    settings.app = m_app.box->currentData().toString();
+    settings.tags = parseTags(edit(Field::Tags).text()).value;
+    settings.meta = edit(Field::Metadata).text();
+    return settings;
+}
+
+bool ConnectionForm::setFieldStatus(Field which, const QString& error, const QString& hint) {
+    const Row& field = m_fields[static_cast<std::size_t>(which)];
+    setStyleProperty(*field.edit, "validity", QLatin1String(error.isEmpty() ? "" : "wrong"));
+    setStyleProperty(*field.hint, "tone", QLatin1String(error.isEmpty() ? "hint" : "error"));
+    field.hint->setText(error.isEmpty() ? hint : error);
+    field.hint->setVisible(!field.hint->text().isEmpty());
+    field.edit->setAccessibleDescription(field.hint->text());
+    if (!error.isEmpty() && m_validationError.isEmpty()) {
+        m_validationError = error;
+    }
+    return error.isEmpty();
+}
+
+void ConnectionForm::validate() {
+    if (m_filling) {
+        return;
+    }
+    m_validationError.clear();
+    const auto seeds = parseSeeds(edit(Field::Seeds).text());
+    const bool joins = m_modeSelector->mode() == AccessMode::Join;
+    const QString empty = !seeds.value.isEmpty() ? QString()
+                          : joins ? tr("Empty starts a cluster of one that others can join")
+                                  : tr("Reading begins at a member: give an address");
+    // What has not been typed yet is missing, not wrong.
+    if (setFieldStatus(Field::Seeds, seeds.error, empty) && !joins) {
+        m_validationError = empty;
+    }
+    setFieldStatus(Field::Name, validateName(edit(Field::Name).text()));
+    setFieldStatus(Field::Label, validateLabel(edit(Field::Label).text()));
+    const QString typed = edit(Field::Keys).text();
+    const auto keys = parseKeys(typed);
+    const bool lost = m_keys.required && typed.isEmpty();
+    setFieldStatus(
+        Field::Keys, keys.error,
+        lost ? tr("This connection had a key that could not be kept on this computer: type "
+                  "it again")
+        : keys.value.isEmpty() ? tr("Base64; none means the cluster is not encrypted")
+                               : describeKeys(typed, keys.value));
+    if (lost) {
+        setStyleProperty(*m_fields[static_cast<std::size_t>(Field::Keys)].hint, "tone", "error");
+    }
+    edit(Field::Keys).setPlaceholderText(lost ? tr("missing") : tr("none"));
+    m_keyringWarning->setText(m_vault.warning());
+    m_keyringWarning->setVisible(!keys.value.isEmpty() && !m_vault.warning().isEmpty());
+    bool advanced = setFieldStatus(Field::Bind, validateBind(edit(Field::Bind).text()));
+    advanced = setFieldStatus(Field::Advertise, validateAdvertise(edit(Field::Advertise).text())) &&
+               advanced;
+    const QString addedTag =
+        joins && edit(Field::Metadata).text().isEmpty()
+            ? tr("The tag swimscope=%1 is added.").arg(QCoreApplication::applicationVersion())
+            : QString();
+    advanced = setFieldStatus(Field::Tags, parseTags(edit(Field::Tags).text()).error, addedTag) &&
+               advanced;
+    advanced =
+        setFieldStatus(Field::Metadata, validateMeta(edit(Field::Metadata).text())) && advanced;
+    if (!advanced && !m_advancedVisible) {
+        setAdvancedVisible(true);
+    }
+    updateModeFields();
+}
+
+void ConnectionForm::updateModeFields() {
+    const bool joins = m_modeSelector->mode() == AccessMode::Join;
+    const QString reason = joins ? QString() : tr("Only a member needs this");
+    for (const Field field : {Field::Name, Field::Tags, Field::Metadata}) {
+        QLineEdit& line = edit(field);
+        line.setEnabled(joins);
+        line.setToolTip(reason);
+        if (!joins) {
+            line.setAccessibleDescription(reason);
+        }
+    }
+    m_timing.box->setEnabled(joins);
+    m_timing.box->setToolTip(reason);
+    m_timing.box->setAccessibleDescription(reason);
+    fillAppChoices();
+}
+
+void ConnectionForm::fillAppChoices() {
+    QStringList values{QStringLiteral("auto"), QStringLiteral("plain"), QStringLiteral("serf")};
+    QStringList texts{tr("Automatic: found out from what is read"), tr("Plain memberlist"),
+                      tr("Serf (also Consul's and Nomad's gossip)")};
+    if (m_modeSelector->mode() != AccessMode::Join) {
+        values << QStringLiteral("alertmanager");
+        texts << tr("Alertmanager");
+    }
+    const QSignalBlocker blocker(m_app.box);
+    m_app.box->clear();
+    for (int i = 0; i < values.size(); ++i) {
+        m_app.box->addItem(texts[i], values[i]);
+    }
+    m_app.box->setCurrentIndex(qMax(0, m_app.box->findData(m_requestedApp)));
+}
+
+void ConnectionForm::retranslate() {
+    const auto setTexts = [this](Field which, const QString& label, const QString& placeholder) {
+        const Row& field = m_fields[static_cast<std::size_t>(which)];
+        field.label->setText(label);
+        field.edit->setAccessibleName(label);
+        field.edit->setPlaceholderText(placeholder);
+    };
+    setTexts(Field::Seeds, tr("Seeds"), tr("host:port, several with commas"));
+    setTexts(Field::Name, tr("Join as"),
+             QStringLiteral("swimscope-") + QSysInfo::machineHostName());
+    setTexts(Field::Label, tr("Label"), tr("none"));
+    setTexts(Field::Keys, tr("Keys"), tr("none"));
+    setTexts(Field::Bind, tr("Bind"), QStringLiteral("0.0.0.0:7946"));
+    setTexts(Field::Advertise, tr("Advertise"), tr("chosen from the bind address"));
+    setTexts(Field::Tags, tr("Tags"), tr("key=value, several with blanks"));
+    setTexts(Field::Metadata, tr("Metadata"), tr("sent unchanged, instead of tags"));
+    m_modeLabel->setText(tr("Contact"));
+    m_app.label->setText(tr("Dialect"));
+    m_timing.label->setText(tr("Timing"));
+    m_timing.box->setItemText(0, tr("LAN, as the cluster's default"));
+    m_timing.box->setItemText(1, tr("WAN, slower and more patient"));
+    m_timing.box->setItemText(2, tr("Local, quick, for one machine"));
+    m_app.box->setAccessibleName(m_app.label->text());
+    m_timing.box->setAccessibleName(m_timing.label->text());
+    setAdvancedVisible(m_advancedVisible);
+    retranslateIdentity();
+    validate();
+}
+
+void ConnectionForm::retranslateIdentity() {
+    m_identity.label->setText(tr("Name"));
+    m_identity.name->setAccessibleName(tr("Name of the profile"));
+    m_identity.name->setPlaceholderText(tr("not saved; Save keeps it"));
+    m_identity.color->setAccessibleName(tr("Colour of the profile"));
+    m_identity.color->setToolTip(m_identity.color->accessibleName());
+    const QStringList names{tr("Amber"),  tr("Green"),  tr("Blue"),
+                            tr("Petrol"), tr("Violet"), tr("Crimson")};
+    for (int i = 0; i < names.size(); ++i) {
+        m_identity.color->setItemData(i, names[i], Qt::AccessibleTextRole);
+        m_identity.color->setItemData(i, names[i], Qt::ToolTipRole);
+    }
+    m_identity.production->setText(tr("Production"));
+    m_identity.production->setAccessibleName(m_identity.production->text());
+    m_identity.production->setToolTip(tr("Sending to it asks more than sending to a test cluster"));
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_connection_form.cpp"

@@ -1,0 +1,411 @@
+#include "gui/pages/connect/welcome_page.h"
+
+#include <QFrame>
+#include <QGridLayout>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QPainter>
+#include <QPushButton>
+#include <QVBoxLayout>
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "gui/models/common/text_format.h"
+#include "gui/widgets/style/cluster_color.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kContentWidth = 940;
+constexpr int kWelcomeMarkSize = 48;
+constexpr int kRecentHeight = 34;
+constexpr int kRecentNameWidth = 180;
+constexpr int kMinRecentNameWidth = 60;
+constexpr int kMinRecentRows = 2;
+constexpr std::array kDemoSizes = {3, 5, 20};
+constexpr std::array kLabSizes = {3, 20, 200};
+
+/// A label that keeps its icon in the theme's colour is not worth a class: a button draws it.
+QPushButton* makeCardIcon(QWidget* parent, const QString& name) {
+    auto* button = makeButton(parent, name + QStringLiteral("CardIcon"), "flat");
+    button->setIcon(icon(name, IconTone::Accent));
+    button->setIconSize({20, 20});
+    button->setFocusPolicy(Qt::NoFocus);
+    button->setAttribute(Qt::WA_TransparentForMouseEvents);
+    button->setFixedSize(24, 28);
+    button->setStyleSheet(QStringLiteral("padding: 0; border: none;"));
+    return button;
+}
+
+QHBoxLayout* makeTitleRow(QWidget* iconWidget, QLabel* title) {
+    auto* row = new QHBoxLayout;
+    row->setSpacing(8);
+    row->addWidget(iconWidget);
+    row->addWidget(title, 1);
+    return row;
+}
+
+/// Gives way to what stands beside it; both ends of the name stay, which tell it apart.
+class ElidedNameLabel final : public QLabel {
+public:
+    using QLabel::QLabel;
+    QSize sizeHint() const override {
+        const int full = fontMetrics().horizontalAdvance(text()) + 1;
+        return {qMin(full, gui::scaled(kRecentNameWidth)), QLabel::sizeHint().height()};
+    }
+    QSize minimumSizeHint() const override {
+        return {qMin(sizeHint().width(), gui::scaled(kMinRecentNameWidth)), sizeHint().height()};
+    }
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        QPainter painter(this);
+        painter.setPen(palette().color(foregroundRole()));
+        painter.drawText(rect(), Qt::AlignLeft | Qt::AlignVCenter,
+                         elideMiddle(text(), font(), width()));
+    }
+};
+
+/// A label for secondary text that is drawn in full or not at all.
+class OptionalLabel final : public QLabel {
+public:
+    using QLabel::QLabel;
+
+protected:
+    void paintEvent(QPaintEvent* event) override {
+        if (sizeHint().width() <= width()) {
+            QLabel::paintEvent(event);
+        }
+    }
+};
+
+QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QString& last) {
+    auto* row = new QWidget(parent);
+    row->setObjectName(QStringLiteral("recentRow"));
+    row->setAttribute(Qt::WA_TransparentForMouseEvents);
+    QLabel* swatch = makeLabel(row, QStringLiteral("recentSwatch"));
+    swatch->setPixmap(clusterSwatch(clusterColor(recent.color), 10));
+    swatch->setAccessibleName(recent.name);
+    auto* name = new ElidedNameLabel(row);
+    name->setObjectName(QStringLiteral("recentName"));
+    name->setFont(typeFont(TypeRole::BodyStrong));
+    name->setTextFormat(Qt::PlainText);
+    name->setText(recent.name);
+    auto* address = new OptionalLabel(row);
+    address->setObjectName(QStringLiteral("recentPlace"));
+    address->setFont(typeFont(TypeRole::Small));
+    address->setTextFormat(Qt::PlainText);
+    address->setProperty("tone", "secondary");
+    const QString seed = recent.settings.seeds.value(0);
+    address->setText(seed == recent.name ? QString() : seed);
+    address->setAccessibleName(seed);
+    address->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    QLabel* when = makeLabel(row, QStringLiteral("recentWhen"), TypeRole::Small, "secondary");
+    when->setText(last);
+    name->setAccessibleName(recent.name);
+    when->setAccessibleName(last);
+    auto* line = new QHBoxLayout(row);
+    line->setContentsMargins(0, 0, 0, 0);
+    line->setSpacing(8);
+    line->addWidget(swatch);
+    line->addWidget(name);
+    line->addWidget(address, 1);
+    if (recent.production) {
+        QLabel* badge = makeLabel(row, QStringLiteral("recentBadge"), TypeRole::Tiny, "production");
+        badge->setText(WelcomePage::tr("production"));
+        badge->setAccessibleName(badge->text());
+        line->addWidget(badge);
+    }
+    line->addWidget(when);
+    return row;
+}
+
+}  // namespace
+
+WelcomePage::WelcomePage(QWidget* parent) : QWidget(parent) {
+    setObjectName(QStringLiteral("welcomeView"));
+    auto* middle = new QWidget(this);
+    middle->setObjectName(QStringLiteral("welcomeContent"));
+    middle->setMaximumWidth(kContentWidth);
+    auto* content = new QVBoxLayout(middle);
+    content->setContentsMargins(0, 0, 0, 0);
+    content->setSpacing(24);
+    content->addWidget(makeHeader());
+    auto* cards = new QHBoxLayout;
+    cards->setSpacing(20);
+    cards->addWidget(makeObserveCard(), 11);
+    cards->addWidget(makeLabCard(), 10);
+    content->addLayout(cards);
+    content->addWidget(makeDemoRow());
+    auto* center = new QHBoxLayout;
+    center->addStretch(1);
+    center->addWidget(middle, 1000);
+    center->addStretch(1);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(24, 24, 24, 24);
+    column->addStretch(2);
+    column->addLayout(center);
+    column->addStretch(3);
+    setFocusProxy(m_seed);
+    onLanguageChange(*this, [this] { retranslate(); });
+}
+
+QWidget* WelcomePage::makeHeader() {
+    auto* header = new QWidget(this);
+    header->setObjectName(QStringLiteral("welcomeHead"));
+    QLabel* mark = makeLabel(header, QStringLiteral("welcomeMark"));
+    mark->setPixmap(iconPixmap(QStringLiteral("swimscope"), theme().text, kWelcomeMarkSize, 2.0));
+    QLabel* name = makeLabel(header, QStringLiteral("welcomeName"), TypeRole::Page);
+    name->setText(QStringLiteral("Swimscope"));
+    QLabel* slogan =
+        makeLabel(header, QStringLiteral("welcomeSlogan"), TypeRole::Body, "secondary");
+    onLanguageChange(*header, [mark, slogan] {
+        mark->setAccessibleName(tr("Swimscope's mark"));
+        slogan->setText(tr("See a gossip cluster as its members see it"));
+    });
+    auto* textLayout = new QVBoxLayout;
+    textLayout->setSpacing(0);
+    textLayout->addWidget(name);
+    textLayout->addWidget(slogan);
+    auto* row = new QHBoxLayout(header);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(14);
+    row->addWidget(mark);
+    row->addLayout(textLayout, 1);
+    return header;
+}
+
+QWidget* WelcomePage::makeObserveCard() {
+    QFrame* card = makePanel(this, QStringLiteral("peekCard"), "card");
+    QLabel* title = makeLabel(card, QStringLiteral("peekTitle"), TypeRole::Title);
+    QLabel* text = makeLabel(card, QStringLiteral("peekText"), TypeRole::Body, "secondary");
+    text->setWordWrap(true);
+    onLanguageChange(*card, [title, text] {
+        title->setText(tr("Watch a cluster"));
+        text->setText(tr("Reads from one member. Nothing is announced or left behind."));
+    });
+    m_seed = new QLineEdit(card);
+    m_seed->setObjectName(QStringLiteral("welcomeSeed"));
+    m_seed->setMinimumHeight(32);
+    m_observeButton = makeButton(card, QStringLiteral("welcomePeek"), "primary");
+    m_observeButton->setMinimumHeight(32);
+    m_error = makeLabel(card, QStringLiteral("welcomeProblem"), TypeRole::Small, "error");
+    m_error->setWordWrap(true);
+    m_error->hide();
+    m_recentTitle = makeLabel(card, QStringLiteral("recentTitle"), TypeRole::Small, "secondary");
+    m_recent = new QListWidget(card);
+    m_recent->setObjectName(QStringLiteral("recentList"));
+    m_recent->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    // The rows are as wide as the list is now, not as it was when they were made: a list lays them
+    // out anew for another width only when its words may wrap.
+    m_recent->setWordWrap(true);
+    m_recentTitle->setBuddy(m_recent);
+    m_noRecent = makeLabel(card, QStringLiteral("noRecent"), TypeRole::Small, "hint");
+    m_noRecent->setWordWrap(true);
+    m_more = makeButton(card, QStringLiteral("welcomeMore"), "link");
+    auto* line = new QHBoxLayout;
+    line->setSpacing(8);
+    line->addWidget(m_seed, 1);
+    line->addWidget(m_observeButton);
+    auto* column = new QVBoxLayout(card);
+    column->setContentsMargins(20, 16, 20, 16);
+    column->setSpacing(8);
+    column->addLayout(makeTitleRow(makeCardIcon(card, QStringLiteral("peek")), title));
+    column->addWidget(text);
+    column->addSpacing(6);
+    column->addLayout(line);
+    column->addWidget(m_error);
+    column->addWidget(m_recentTitle);
+    column->addWidget(m_noRecent);
+    column->addWidget(m_recent);
+    column->addWidget(m_more, 0, Qt::AlignLeft);
+    column->addStretch(1);
+    connect(m_observeButton, &QPushButton::clicked, this, &WelcomePage::requestObserve);
+    connect(m_seed, &QLineEdit::returnPressed, this, &WelcomePage::requestObserve);
+    connect(m_seed, &QLineEdit::textEdited, this, [this] { setError({}); });
+    connect(m_more, &QPushButton::clicked, this, &WelcomePage::connectRequested);
+    connect(m_recent, &QListWidget::itemClicked, this,
+            [this](QListWidgetItem* item) { openRecent(m_recent->row(item)); });
+    connect(m_recent, &QListWidget::itemActivated, this,
+            [this](QListWidgetItem* item) { openRecent(m_recent->row(item)); });
+    return card;
+}
+
+void WelcomePage::requestObserve() {
+    const QString seed = m_seed->text().trimmed();
+    if (seed.isEmpty()) {
+        return setError(tr("Reading begins at a member: give an address"));
+    }
+    Q_EMIT observeRequested(seed);
+}
+
+void WelcomePage::setError(const QString& message) {
+    m_error->setText(message);
+    m_error->setAccessibleName(message);
+    m_error->setVisible(!message.isEmpty());
+}
+
+void WelcomePage::setRecent(const QList<RecentCluster>& recent, qint64 now) {
+    m_recents = recent;
+    m_now = now;
+    fillRecent();
+}
+
+void WelcomePage::fillRecent() {
+    const bool allUsed =
+        std::all_of(m_recents.begin(), m_recents.end(),
+                    [](const RecentCluster& recent) { return recent.lastUsedAt != 0; });
+    m_recentTitle->setText(allUsed ? tr("Recent") : tr("Recent and saved"));
+    m_recent->setAccessibleName(allUsed ? tr("Recent clusters") : tr("Recent and saved clusters"));
+    m_recent->clear();
+    const int height = scaled(kRecentHeight);
+    for (const RecentCluster& recent : std::as_const(m_recents)) {
+        const QString when = formatTimeAgo(recent.lastUsedAt, m_now);
+        const QString mode = accessModeLabel(recent.settings.mode);
+        const QString last = when.isEmpty() ? mode : tr("%1, %2").arg(mode, when);
+        auto* item = new QListWidgetItem(m_recent);
+        item->setSizeHint({0, height});
+        item->setData(Qt::AccessibleTextRole, tr("%1, %2").arg(recent.name, last));
+        item->setToolTip(TextFormat::toolTip(
+            (QStringList{recent.name} + recent.settings.seeds).join(QLatin1Char('\n'))));
+        m_recent->setItemWidget(item, makeRecentRow(m_recent, recent, last));
+    }
+    // In a low window the list scrolls, and nothing lies on it.
+    const int rows = static_cast<int>(m_recents.size());
+    m_recent->setMinimumHeight(height * qMin(rows, kMinRecentRows));
+    m_recent->setMaximumHeight(height * rows);
+    m_recent->setVisible(!m_recents.isEmpty());
+    m_noRecent->setVisible(m_recents.isEmpty());
+}
+
+void WelcomePage::openRecent(int row) {
+    if (row >= 0 && row < m_recents.size()) {
+        // The list may be made anew while the request is fulfilled.
+        const RecentCluster selected = m_recents[row];
+        Q_EMIT recentRequested(selected);
+    }
+}
+
+QWidget* WelcomePage::makeLabCard() {
+    QFrame* card = makePanel(this, QStringLiteral("labCard"), "card");
+    QLabel* title = makeLabel(card, QStringLiteral("labTitle"), TypeRole::Title);
+    QLabel* text = makeLabel(card, QStringLiteral("labText"), TypeRole::Body, "secondary");
+    text->setWordWrap(true);
+    auto* line = new QHBoxLayout;
+    line->setSpacing(8);
+    for (const int size : kLabSizes) {
+        auto* button = makeButton(card, QStringLiteral("lab%1").arg(size));
+        button->setMinimumHeight(32);
+        connect(button, &QPushButton::clicked, this, [this, size] { Q_EMIT labRequested(size); });
+        onLanguageChange(*button, [button, size] {
+            button->setText(tr("%n node(s)", nullptr, size));
+            button->setAccessibleName(tr("Open a lab of %n node(s)", nullptr, size));
+        });
+        line->addWidget(button, 1);
+    }
+    m_lessonsTitle = makeLabel(card, QStringLiteral("lessonsTitle"), TypeRole::Small, "secondary");
+    m_lessons = new QGridLayout;
+    m_lessons->setHorizontalSpacing(12);
+    m_lessons->setVerticalSpacing(2);
+    QPushButton* newLab = makeButton(card, QStringLiteral("welcomeNewLab"), "link");
+    QPushButton* openRun = makeButton(card, QStringLiteral("welcomeOpenRun"), "link");
+    auto* column = new QVBoxLayout(card);
+    column->setContentsMargins(20, 16, 20, 16);
+    column->setSpacing(8);
+    column->addLayout(makeTitleRow(makeCardIcon(card, QStringLiteral("lab")), title));
+    column->addWidget(text);
+    column->addSpacing(6);
+    column->addLayout(line);
+    column->addWidget(m_lessonsTitle);
+    column->addLayout(m_lessons);
+    auto* more = new QHBoxLayout;
+    more->setSpacing(16);
+    more->addWidget(newLab);
+    more->addWidget(openRun);
+    more->addStretch(1);
+    column->addLayout(more);
+    column->addStretch(1);
+    onLanguageChange(*card, [this, title, text, newLab, openRun] {
+        title->setText(tr("Open the lab"));
+        text->setText(tr("A living cluster in ten seconds. No network is touched."));
+        m_lessonsTitle->setText(tr("Lessons"));
+        newLab->setText(tr("Another lab…"));
+        openRun->setText(tr("Open a run or script…"));
+        for (QPushButton* button : {newLab, openRun}) {
+            button->setAccessibleName(button->text());
+        }
+    });
+    connect(newLab, &QPushButton::clicked, this, &WelcomePage::newLabRequested);
+    connect(openRun, &QPushButton::clicked, this, &WelcomePage::openRunRequested);
+    return card;
+}
+
+QWidget* WelcomePage::makeDemoRow() {
+    QFrame* card = makePanel(this, QStringLiteral("demoCard"), "card");
+    QLabel* title = makeLabel(card, QStringLiteral("demoTitle"), TypeRole::Heading);
+    QLabel* text = makeLabel(card, QStringLiteral("demoText"), TypeRole::Small, "secondary");
+    text->setWordWrap(true);
+    onLanguageChange(*card, [title, text] {
+        title->setText(tr("Open the demo"));
+        text->setText(tr("Real nodes on this computer that any memberlist program can join"));
+    });
+    auto* line = new QHBoxLayout(card);
+    line->setContentsMargins(20, 12, 20, 12);
+    line->setSpacing(8);
+    line->addWidget(makeCardIcon(card, QStringLiteral("nodes")));
+    line->addWidget(title);
+    line->addSpacing(4);
+    line->addWidget(text, 1);
+    for (const int size : kDemoSizes) {
+        auto* button = makeButton(card, QStringLiteral("demo%1").arg(size));
+        connect(button, &QPushButton::clicked, this, [this, size] { Q_EMIT demoRequested(size); });
+        onLanguageChange(*button, [button, size] {
+            button->setText(tr("%n node(s)", nullptr, size));
+            button->setAccessibleName(tr("Open a demo of %n node(s)", nullptr, size));
+        });
+        line->addWidget(button);
+    }
+    return card;
+}
+
+void WelcomePage::setLessons(const QStringList& titles) {
+    qDeleteAll(m_lessonButtons);
+    m_lessonButtons.clear();
+    const int rows = static_cast<int>(titles.size() + 1) / 2;
+    for (int i = 0; i < titles.size(); ++i) {
+        auto* button = makeButton(this, QStringLiteral("lesson%1").arg(i + 1), "lesson");
+        button->setText(QStringLiteral("%1  %2").arg(i + 1).arg(titles[i]));
+        button->setAccessibleName(tr("Lesson %1: %2").arg(i + 1).arg(titles[i]));
+        connect(button, &QPushButton::clicked, this, [this, i] { Q_EMIT lessonRequested(i); });
+        m_lessons->addWidget(button, i % rows, i / rows);
+        m_lessonButtons << button;
+    }
+    m_lessonsTitle->setVisible(!titles.isEmpty());
+    setTabOrderFromLayout(*this);
+    // Down the columns, as they are numbered.
+    for (int i = 1; i < m_lessonButtons.size(); ++i) {
+        QWidget::setTabOrder(m_lessonButtons[i - 1], m_lessonButtons[i]);
+    }
+}
+
+void WelcomePage::retranslate() {
+    setAccessibleName(tr("Welcome"));
+    m_seed->setPlaceholderText(tr("host:port, such as 10.0.1.50:7946"));
+    m_seed->setAccessibleName(tr("Address of any member"));
+    m_observeButton->setText(tr("Peek"));
+    m_observeButton->setAccessibleName(tr("Read the cluster at this address"));
+    m_noRecent->setText(tr("Nothing yet. Try the demo: it stays on this computer."));
+    m_more->setText(tr("More ways to connect…"));
+    m_more->setAccessibleName(tr("More ways to connect"));
+    fillRecent();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_welcome_page.cpp"

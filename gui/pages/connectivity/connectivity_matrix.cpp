@@ -1,0 +1,118 @@
+#include "gui/pages/connectivity/connectivity_matrix.h"
+
+#include <QPainter>
+#include <algorithm>
+
+#include "gui/models/common/text_format.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+
+namespace swimscope::gui {
+
+using Verdict = poller::LinkProbed::Verdict;
+
+namespace {
+
+/// Measured before one of the two was gone.
+constexpr double kStaleOpacity = 0.35;
+
+}  // namespace
+
+QString ConnectivityMatrix::describeLink(int from, int to) const {
+    const LinkMeasurement* link = m_model.link(from, to);
+    if (link == nullptr) {
+        return tr("not asked yet");
+    }
+    const LinkFreshness age = m_model.freshness(from, to);
+    if (age == LinkFreshness::DuringOutage) {
+        return tr("not measured since an outage");
+    }
+    const QString text = link->verdict == Verdict::HelperUnresponsive ? tr("gave us no answer")
+                         : link->verdict == Verdict::Unreachable      ? tr("does not reach it")
+                         : link->rttMs < 0
+                             ? tr("reaches it")
+                             : tr("reaches it in %1").arg(TextFormat::rtt(link->rttMs));
+    return age == LinkFreshness::BeforeNodeDown
+               ? tr("%1, measured before one of them was gone").arg(text)
+               : text;
+}
+
+void paintUnreachableMark(QPainter& painter, const QRectF& box) {
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setBrush(Qt::NoBrush);
+    painter.setPen(QPen(theme().danger, 1.5));
+    painter.drawEllipse(box);
+    const QPointF offset(box.width() * 0.34, -box.height() * 0.34);
+    painter.drawLine(box.center() - offset, box.center() + offset);
+    painter.restore();
+}
+
+ConnectivityMatrix::ConnectivityMatrix(const ConnectivityModel& model, QWidget* parent)
+    : MatrixView(parent), m_model(model) {
+    setObjectName(QStringLiteral("linksMatrix"));
+    connect(this, &MatrixView::cellSelected, this, [this](int row, int column) {
+        m_from = m_model.name(row);
+        m_to = m_model.name(column);
+    });
+}
+
+void ConnectivityMatrix::syncWithModel() {
+    rebuild();
+    if (!m_from.isEmpty()) {
+        setSelected(m_model.indexOf(m_from), m_model.indexOf(m_to));
+    }
+}
+
+QString ConnectivityMatrix::cellText(int row, int column) const {
+    if (row == column) {
+        return m_model.name(row);
+    }
+    return tr("%1 to %2: %3")
+        .arg(m_model.name(row), m_model.name(column), describeLink(row, column));
+}
+
+void ConnectivityMatrix::paintCell(QPainter& painter, const QRect& cell, int row, int column) {
+    const QRect box = cell.adjusted(0, 0, -2, -2);
+    if (row == column) {
+        painter.setPen(theme().text3);
+        painter.drawLine(box.center() - QPoint(2, 0), box.center() + QPoint(2, 0));
+        return;
+    }
+    const LinkMeasurement* link = m_model.link(row, column);
+    const LinkFreshness age =
+        link == nullptr ? LinkFreshness::DuringOutage : m_model.freshness(row, column);
+    if (age == LinkFreshness::DuringOutage) {
+        painter.setPen(QPen(theme().borderStrong, 1, Qt::DotLine));
+        painter.setBrush(Qt::NoBrush);
+        painter.drawRect(box.adjusted(1, 1, -2, -2));
+        return;
+    }
+    painter.setOpacity(age == LinkFreshness::BeforeNodeDown ? kStaleOpacity : 1);
+    paintLink(painter, box, *link);
+    painter.setOpacity(1);
+}
+
+void ConnectivityMatrix::paintLink(QPainter& painter, const QRect& box,
+                                   const LinkMeasurement& link) const {
+    if (link.verdict == Verdict::Reachable) {
+        const auto heat = static_cast<std::size_t>(m_model.heatLevel(std::max(0.0, link.rttMs)));
+        painter.fillRect(box, theme().heat[std::min<std::size_t>(heat, 5)]);
+        return;
+    }
+    const bool unresponsive = link.verdict == Verdict::HelperUnresponsive;
+    painter.fillRect(box, unresponsive ? theme().unkB : theme().errorB);
+    if (unresponsive) {
+        painter.setFont(typeFont(TypeRole::TinyStrong));
+        painter.setPen(theme().text2);
+        painter.drawText(box, Qt::AlignCenter, QStringLiteral("?"));
+        return;
+    }
+    const double edge = box.height() - 6;
+    paintUnreachableMark(
+        painter, QRectF(QRectF(box).center() - QPointF(edge, edge) / 2, QSizeF(edge, edge)));
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_connectivity_matrix.cpp"

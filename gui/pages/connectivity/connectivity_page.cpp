@@ -1,0 +1,401 @@
+#include "gui/pages/connectivity/connectivity_page.h"
+
+#include <QDateTime>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QListWidget>
+#include <QPainter>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+#include <utility>
+
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
+#include "gui/models/connectivity/connectivity_model.h"
+#include "gui/pages/connectivity/connectivity_matrix.h"
+#include "gui/widgets/property_grid.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kConnectivityBarHeight = 40;
+/// Two of them and what is odd take two lines.
+constexpr int kAnomalyNameWidth = 100;
+constexpr int kSideWidth = 292;
+constexpr int kLegendHeight = 40;
+constexpr QSize kHeatSize(168, 26);
+
+/// The steps of the round trip, or one of the other marks of a cell.
+class LinkLegendMark final : public QWidget {
+public:
+    enum Kind { Heat, Unreachable, NotMeasured, Unresponsive };
+    LinkLegendMark(Kind kind, const ConnectivityModel& model, QWidget* parent)
+        : QWidget(parent), m_kind(kind), m_model(model) {
+        setObjectName(QStringLiteral("linkKey"));
+        setFixedSize(kind == Heat ? kHeatSize : QSize(16, 16));
+    }
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        QPainter painter(this);
+        if (m_kind == Heat) {
+            return paintHeat(painter);
+        }
+        const QRectF box(2, 2, 12, 12);
+        if (m_kind == Unreachable) {
+            paintUnreachableMark(painter, box);
+        } else if (m_kind == Unresponsive) {
+            painter.setFont(typeFont(TypeRole::TinyStrong));
+            painter.setPen(theme().text2);
+            painter.drawText(rect(), Qt::AlignCenter, QStringLiteral("?"));
+        } else {
+            painter.setPen(QPen(theme().borderStrong, 1, Qt::DotLine));
+            painter.drawRect(box);
+        }
+    }
+
+private:
+    void paintHeat(QPainter& painter) const {
+        constexpr int steps = std::tuple_size_v<decltype(Theme::heat)>;
+        for (int i = 0; i < steps; ++i) {
+            const int left = width() * i / steps;
+            painter.fillRect(QRect(left, 0, width() * (i + 1) / steps - left - 1, 10),
+                             theme().heat[static_cast<std::size_t>(i)]);
+        }
+        painter.setFont(typeFont(TypeRole::Tiny));
+        painter.setPen(theme().text2);
+        QString last;
+        for (int i = 0; i < static_cast<int>(m_model.heatThresholds().size()); ++i) {
+            const double step = m_model.heatThresholds()[static_cast<std::size_t>(i)];
+            const QString text = QLocale().toString(step, 'f', step < 1 ? 2 : step < 10 ? 1 : 0);
+            // Steps that are the same in these digits are told once.
+            if (text != std::exchange(last, text)) {
+                painter.drawText(QRect(width() * (i + 1) / steps - 25, 11, 50, 15), Qt::AlignCenter,
+                                 text);
+            }
+        }
+    }
+
+    Kind m_kind;
+    const ConnectivityModel& m_model;
+};
+
+QString describeAnomaly(const LinkAnomaly& anomaly, const QString& from, const QString& to) {
+    const QString pair = QStringLiteral("%1 → %2").arg(from, to);
+    switch (anomaly.kind) {
+        case LinkAnomaly::OneWay:
+            return ConnectivityPage::tr("%1: one way is cut").arg(pair);
+        case LinkAnomaly::Unreachable:
+            return ConnectivityPage::tr("%1: cannot reach").arg(pair);
+        case LinkAnomaly::AsymmetricRtt:
+            break;
+    }
+    return ConnectivityPage::tr("%1: much slower than back").arg(pair);
+}
+
+}  // namespace
+
+ConnectivityPage::ConnectivityPage(ConnectivityModel& model, QWidget* parent)
+    : QWidget(parent), m_model(model) {
+    setObjectName(QStringLiteral("linksView"));
+    auto* left = new QWidget(this);
+    left->setObjectName(QStringLiteral("linksLeft"));
+    m_matrix = new ConnectivityMatrix(model, left);
+    m_stack = new QStackedWidget(left);
+    m_stack->setObjectName(QStringLiteral("linksStack"));
+    m_stack->addWidget(makeEmpty());
+    m_stack->addWidget(m_matrix);
+    auto* column = makeColumn(left);
+    column->addWidget(makeBar());
+    column->addWidget(m_stack, 1);
+    column->addWidget(makeLegend());
+    auto* row = makeRow(this);
+    row->addWidget(left, 1);
+    row->addWidget(makePanel());
+    connect(&model, &ConnectivityModel::changed, this, &ConnectivityPage::refresh);
+    connect(m_matrix, &MatrixView::cellSelected, this, &ConnectivityPage::showPair);
+    onLanguageChange(*this, [this] {
+        retranslate();
+        refresh();
+    });
+}
+
+QWidget* ConnectivityPage::makeBar() {
+    auto* bar = gui::makePanel(this, QStringLiteral("linksBar"), "bar");
+    setScaledHeight(*bar, kConnectivityBarHeight);
+    m_note = makeLabel(bar, QStringLiteral("linksNote"), TypeRole::Small, "secondary");
+    m_note->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_progress = makeLabel(bar, QStringLiteral("linksProgress"), TypeRole::Small, "secondary");
+    m_measure = makeButton(bar, QStringLiteral("measureLinks"), nullptr, QStringLiteral("links"));
+    auto* row = new QHBoxLayout(bar);
+    row->setContentsMargins(12, 0, 12, 0);
+    row->setSpacing(8);
+    row->addWidget(m_note, 1);
+    row->addWidget(m_progress);
+    row->addWidget(m_measure);
+    connect(m_measure, &QPushButton::clicked, this, &ConnectivityPage::measureRequested);
+    return bar;
+}
+
+QWidget* ConnectivityPage::makeEmpty() {
+    const EmptyPage empty = makeEmptyPage(this, QStringLiteral("links"),
+                                          QStringLiteral("emptyMeasure"), QStringLiteral("links"));
+    m_empty = empty.message;
+    m_emptyMeasure = empty.button;
+    connect(m_emptyMeasure, &QPushButton::clicked, this, &ConnectivityPage::measureRequested);
+    return empty.page;
+}
+
+QWidget* ConnectivityPage::makePanel() {
+    auto* panel = gui::makePanel(this, QStringLiteral("linksPanel"), "side");
+    panel->setFixedWidth(kSideWidth);
+    auto* bar = gui::makePanel(panel, QStringLiteral("linksPanelBar"), "dockTitle");
+    setScaledHeight(*bar, 32);
+    m_anomalyTitle = makeLabel(bar, QStringLiteral("oddTitle"), TypeRole::Heading);
+    auto* barRow = new QHBoxLayout(bar);
+    barRow->setContentsMargins(12, 0, 12, 0);
+    barRow->addWidget(m_anomalyTitle);
+    m_anomalyList = new QListWidget(panel);
+    m_anomalyList->setObjectName(QStringLiteral("oddLinks"));
+    m_anomalyList->setFrameShape(QFrame::NoFrame);
+    m_anomalyList->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_anomalyList->setWordWrap(true);
+    connect(m_anomalyList, &QListWidget::currentRowChanged, this, [this](int row) {
+        if (row >= 0 && row < static_cast<int>(m_model.anomalies().size())) {
+            const LinkAnomaly& anomaly = m_model.anomalies()[static_cast<std::size_t>(row)];
+            selectPair(anomaly.from, anomaly.to);
+        }
+    });
+    auto* body = new QWidget(panel);
+    body->setObjectName(QStringLiteral("linkBody"));
+    m_pair = makeLabel(body, QStringLiteral("linkPair"), TypeRole::Title);
+    m_summary = makeLabel(body, QStringLiteral("linkSentence"));
+    for (QLabel* label : {m_pair, m_summary}) {
+        label->setWordWrap(true);
+    }
+    m_grid = new PropertyGrid(
+        body, QStringLiteral("linkFacts"),
+        {QStringLiteral("linkThere"), QStringLiteral("linkBack"), QStringLiteral("linkMeasured"),
+         QStringLiteral("linkTimeout"), QStringLiteral("linkDelivers")});
+    auto* column = new QVBoxLayout(body);
+    column->setContentsMargins(12, 12, 12, 12);
+    column->setSpacing(10);
+    column->addWidget(m_pair);
+    column->addWidget(m_summary);
+    column->addWidget(m_grid);
+    column->addStretch(1);
+    QScrollArea* scroll = makeScrollArea(panel, QStringLiteral("linkScroll"), body);
+    auto* layout = new QVBoxLayout(panel);
+    layout->setContentsMargins(1, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(bar);
+    layout->addWidget(m_anomalyList, 1);
+    layout->addWidget(makeHairline(panel));
+    layout->addWidget(scroll, 1);
+    return panel;
+}
+
+QWidget* ConnectivityPage::makeLegend() {
+    QFrame* legend = gui::makePanel(this, QStringLiteral("linksKey"), "foot");
+    setScaledHeight(*legend, kLegendHeight);
+    m_legendTitle =
+        makeLabel(legend, QStringLiteral("linksKeyTitle"), TypeRole::Small, "secondary");
+    auto* row = new QHBoxLayout(legend);
+    row->setContentsMargins(12, 0, 12, 0);
+    row->setSpacing(8);
+    row->addWidget(m_legendTitle);
+    row->addWidget(new LinkLegendMark(LinkLegendMark::Heat, m_model, legend));
+    for (const auto kind :
+         {LinkLegendMark::Unreachable, LinkLegendMark::Unresponsive, LinkLegendMark::NotMeasured}) {
+        m_legendLabels << makeLabel(legend, QStringLiteral("linkKeyWord"), TypeRole::Small);
+        row->addSpacing(8);
+        row->addWidget(new LinkLegendMark(kind, m_model, legend));
+        // In a longer language they are shortened before they lie over each other.
+        m_legendLabels.last()->setMinimumWidth(1);
+        row->addWidget(m_legendLabels.last());
+    }
+    row->addStretch(1);
+    return legend;
+}
+
+void ConnectivityPage::selectPair(const QString& from, const QString& to) {
+    const int row = m_model.indexOf(from);
+    const int column = m_model.indexOf(to);
+    if (row >= 0 && column >= 0) {
+        m_matrix->setSelected(row, column);
+        Q_EMIT m_matrix->cellSelected(row, column);
+    }
+}
+
+ExportTable ConnectivityPage::plainRows(Rows which) const {
+    return m_model.exportRows(rowIndexes(*m_matrix, which));
+}
+
+TablePage::RowContext ConnectivityPage::rowContext() const {
+    return {selectedCellNodes(*m_matrix), {}};
+}
+
+void ConnectivityPage::tick(qint64 now) {
+    if (!isVisible()) {
+        return;  // The pair that is selected is one of an older table; refresh() comes with the
+                 // page.
+    }
+    m_now = now;
+    showPair();
+}
+
+void ConnectivityPage::setUnavailableReason(const QString& reason) {
+    m_unavailableReason = reason;
+    updateMeasureButtons();
+}
+
+void ConnectivityPage::updateMeasureButtons() {
+    const QString reason =
+        m_model.isMeasuring() ? tr("The links are being measured.") : m_unavailableReason;
+    m_measure->setEnabled(reason.isEmpty());
+    m_measure->setToolTip(reason.isEmpty() ? m_measure->accessibleName() : reason);
+    m_emptyMeasure->setVisible(reason.isEmpty());
+    m_empty->setText(emptyText());
+}
+
+QString ConnectivityPage::emptyText() const {
+    if (m_model.isMeasuring()) {
+        return tr("Measuring: each member is asked to ping each other one.");
+    }
+    if (!m_unavailableReason.isEmpty()) {
+        return m_unavailableReason;
+    }
+    return m_model.failure().empty()
+               ? tr("No link has been measured yet. Each member can be asked to ping each other "
+                    "one; nothing is announced to the cluster.")
+               : tr("Not measured: %1.").arg(engineText(m_model.failure()));
+}
+
+QString ConnectivityPage::progressText() const {
+    const qint64 names = m_model.count();
+    const QString pairs = tr("%1 of %2 pairs")
+                              .arg(TextFormat::number(m_model.measuredPairs()),
+                                   TextFormat::number(names * (names - 1)));
+    if (m_model.isMeasuring()) {
+        return tr("Measuring: %1").arg(pairs);
+    }
+    const qint64 unanswered = m_model.unansweredPairs();
+    const int newcomers = m_model.unmeasuredNodeCount();
+    const QString progress =
+        unanswered == 0
+            ? pairs
+            : tr("%1, %2 could not be measured").arg(pairs, TextFormat::number(unanswered));
+    return newcomers == 0
+               ? progress
+               : tr("%1; %n newer member(s) not asked yet", nullptr, newcomers).arg(progress);
+}
+
+void ConnectivityPage::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    refresh();
+}
+
+void ConnectivityPage::refresh() {
+    if (!isVisible()) {
+        return;
+    }
+    m_now = QDateTime::currentMSecsSinceEpoch();
+    const bool any = m_model.count() > 0 && m_model.failure().empty();
+    m_stack->setCurrentIndex(any ? 1 : 0);
+    QWidget* legend = m_legendTitle->parentWidget();
+    legend->setVisible(any);
+    legend->findChild<QWidget*>(QStringLiteral("linkKey"))->update();
+    m_progress->setText(any ? progressText() : QString());
+    updateMeasureButtons();
+    m_matrix->syncWithModel();
+    updateAnomalyList();
+    showPair();
+}
+
+void ConnectivityPage::updateAnomalyList() {
+    QStringList texts;
+    const auto elide = [this](const QString& name) {
+        return elideMiddle(name, m_anomalyList->font(), scaled(kAnomalyNameWidth));
+    };
+    for (const LinkAnomaly& anomaly : m_model.anomalies()) {
+        texts << describeAnomaly(anomaly, elide(anomaly.from), elide(anomaly.to));
+    }
+    m_anomalyTitle->setText(tr("One-way and odd links (%1)").arg(texts.size()));
+    QStringList current;
+    for (int row = 0; row < m_anomalyList->count(); ++row) {
+        current << m_anomalyList->item(row)->text();
+    }
+    if (current != texts) {
+        const QSignalBlocker blocker(m_anomalyList);
+        m_anomalyList->clear();
+        m_anomalyList->addItems(texts);
+        for (int row = 0; row < m_anomalyList->count(); ++row) {
+            const LinkAnomaly& anomaly = m_model.anomalies()[static_cast<std::size_t>(row)];
+            m_anomalyList->item(row)->setToolTip(
+                TextFormat::toolTip(describeAnomaly(anomaly, anomaly.from, anomaly.to)));
+        }
+    }
+    if (m_matrix->selectedRow() < 0 && !m_model.anomalies().empty()) {
+        selectPair(m_model.anomalies().front().from, m_model.anomalies().front().to);
+    }
+}
+
+void ConnectivityPage::showPair() {
+    const int row = m_matrix->selectedRow();
+    const int column = m_matrix->selectedColumn();
+    m_grid->setVisible(row >= 0 && row != column);
+    if (row < 0 || row == column) {
+        m_pair->setText(row < 0 ? QString() : m_model.name(row));
+        m_summary->setText(tr("Choose a cell to read how one member reaches another."));
+        return;
+    }
+    const LinkMeasurement* forward = m_model.link(row, column);
+    m_pair->setText(tr("%1 to %2").arg(m_model.name(row), m_model.name(column)));
+    const bool known =
+        forward != nullptr && m_model.freshness(row, column) != LinkFreshness::DuringOutage;
+    m_summary->setText((known ? tr("%1 %2.") : tr("%1: %2."))
+                           .arg(m_model.name(row), m_matrix->describeLink(row, column)));
+    m_grid->setRow(Forward, tr("There"), m_matrix->describeLink(row, column));
+    m_grid->setRow(Reverse, tr("Back"), m_matrix->describeLink(column, row));
+    m_grid->setRow(
+        Measured, tr("Measured"),
+        forward == nullptr
+            ? QString()
+            : tr("%1 ago, by borrowed ping").arg(TextFormat::duration(m_now - forward->at)));
+    m_grid->setRow(Timeout, tr("Nack after"),
+                   forward == nullptr || forward->probeTimeoutMs < 0
+                       ? QString()
+                       : TextFormat::rtt(forward->probeTimeoutMs));
+    m_grid->setRow(Delivers, tr("Datagrams"),
+                   forward == nullptr || !forward->delivers ? QString()
+                   : *forward->delivers                     ? tr("arrive")
+                                                            : tr("do not arrive"));
+}
+
+void ConnectivityPage::retranslate() {
+    setAccessibleName(tr("Links"));
+    m_matrix->setAccessibleName(tr("Links: the row asks, the column is asked"));
+    m_note->setText(tr("Row asks, column is asked. Members measure for us by indirect ping."));
+    m_measure->setText(tr("Measure"));
+    m_measure->setAccessibleName(tr("Ask every member to ping every other"));
+    m_emptyMeasure->setText(tr("Measure all links"));
+    m_emptyMeasure->setAccessibleName(m_measure->accessibleName());
+    updateMeasureButtons();
+    m_anomalyTitle->setText(tr("One-way and odd links (%1)").arg(m_anomalyList->count()));
+    m_anomalyList->setAccessibleName(tr("One-way and odd links"));
+    m_legendTitle->setText(tr("Round trip in ms"));
+    const QStringList labels{tr("cannot reach"), tr("no answer"), tr("not measured")};
+    for (int i = 0; i < m_legendLabels.size(); ++i) {
+        m_legendLabels[i]->setText(labels[i]);
+    }
+    showPair();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_connectivity_page.cpp"

@@ -1,0 +1,154 @@
+#include "gui/pages/diagnosis_panel.h"
+
+#include <QGridLayout>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
+#include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kMaxDumpBytes = 128;
+
+/// Peers' words are text and nothing else, and both they and the bytes are there to be copied.
+void makeSelectable(QLabel& label) {
+    label.setTextFormat(Qt::PlainText);
+    label.setWordWrap(true);
+    label.setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+}
+
+}  // namespace
+
+DiagnosisPanel::DiagnosisPanel(QWidget* parent) : QFrame(parent) {
+    setObjectName(QStringLiteral("verdictPanel"));
+    setProperty("panel", QStringLiteral("verdict"));
+    auto* header = new QFrame(this);
+    header->setObjectName(QStringLiteral("verdictHead"));
+    m_glyph = new GlyphLabel(Glyph::Info, 18, header);
+    m_summary = makeLabel(header, QStringLiteral("verdictSentence"), TypeRole::Heading);
+    m_advice = makeLabel(header, QStringLiteral("verdictFix"));
+    makeSelectable(*m_summary);
+    makeSelectable(*m_advice);
+    m_toggle = makeButton(header, QStringLiteral("verdictToggle"), "link");
+    auto* textLayout = new QVBoxLayout;
+    textLayout->setSpacing(2);
+    textLayout->addWidget(m_summary);
+    textLayout->addWidget(m_advice);
+    textLayout->addWidget(m_toggle, 0, Qt::AlignLeft);
+    m_actions = new QHBoxLayout;
+    m_actions->setSpacing(8);
+    auto* line = new QHBoxLayout(header);
+    line->setContentsMargins(12, 8, 12, 8);
+    line->setSpacing(12);
+    line->addWidget(m_glyph, 0, Qt::AlignTop);
+    line->addLayout(textLayout, 1);
+    line->addLayout(m_actions);
+    line->setAlignment(m_actions, Qt::AlignTop);
+    m_body = makePanel(this, QStringLiteral("verdictBody"), "verdictBody");
+    auto* grid = new QGridLayout(m_body);
+    grid->setContentsMargins(12, 8, 12, 8);
+    grid->setHorizontalSpacing(12);
+    grid->setVerticalSpacing(6);
+    grid->setColumnStretch(1, 1);
+    m_evidenceName =
+        makeLabel(m_body, QStringLiteral("verdictSeenName"), TypeRole::Small, "secondary");
+    m_evidence = makeValueLabel("verdictEvidence", false);
+    m_bytesName =
+        makeLabel(m_body, QStringLiteral("verdictBytesName"), TypeRole::Small, "secondary");
+    m_bytes = makeValueLabel("verdictBytes", true);
+    grid->addWidget(m_evidenceName, 0, 0, Qt::AlignTop);
+    grid->addWidget(m_evidence, 0, 1);
+    grid->addWidget(m_bytesName, 1, 0, Qt::AlignTop);
+    grid->addWidget(m_bytes, 1, 1);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(1, 1, 1, 1);
+    column->setSpacing(0);
+    column->addWidget(header);
+    column->addWidget(m_body);
+    connect(m_toggle, &QPushButton::clicked, this,
+            [this] { setEvidenceVisible(!m_evidenceVisible); });
+    onLanguageChange(*this, [this] {
+        m_diagnosis ? showFinding(diagnosis::EndpointDiagnosis(*m_diagnosis)) : refresh();
+    });
+}
+
+QLabel* DiagnosisPanel::makeValueLabel(const char* name, bool bytes) {
+    QLabel* label =
+        makeLabel(m_body, QLatin1String(name), bytes ? TypeRole::Mono : TypeRole::Small);
+    makeSelectable(*label);
+    return label;
+}
+
+void DiagnosisPanel::showFinding(const diagnosis::EndpointDiagnosis& finding) {
+    const QString summary = engineText(finding.text);
+    const bool joins = finding.inbound != diagnosis::InboundStatus::Closed;
+    if (finding.healthy() && joins) {
+        showSummary(int(Glyph::Ok), "ok", summary);
+    } else if (finding.responds) {
+        showSummary(int(Glyph::Warning), "warning", summary);
+    } else {
+        showSummary(int(Glyph::Error), "error", summary);
+    }
+    m_diagnosis = finding;
+    QStringList rest{engineText(finding.joinAdvice), engineText(finding.advice)};
+    rest.removeAll(QString());
+    m_advice->setText(rest.join(QLatin1Char('\n')));
+    m_advice->setVisible(!rest.isEmpty());
+    m_evidence->setText(engineText(finding.evidence).join(QLatin1Char('\n')));
+    m_bytes->setText(TextFormat::hex(finding.bytes, kMaxDumpBytes));
+    m_hasEvidence = !finding.evidence.empty() || !finding.bytes.empty();
+    setAccessibleDescription(m_advice->text());
+    refresh();
+}
+
+void DiagnosisPanel::showProgress(const QString& summary) {
+    showSummary(int(Glyph::Info), "info", summary);
+}
+
+void DiagnosisPanel::showError(const QString& summary) {
+    showSummary(int(Glyph::Error), "error", summary);
+}
+
+void DiagnosisPanel::showSummary(int glyph, const char* banner, const QString& summary) {
+    m_glyph->setGlyph(static_cast<Glyph>(glyph));
+    setStyleProperty(*findChild<QFrame*>(QStringLiteral("verdictHead")), "banner",
+                     QLatin1String(banner));
+    m_summary->setText(summary);
+    m_advice->clear();
+    m_advice->hide();
+    m_diagnosis.reset();
+    m_hasEvidence = false;
+    setAccessibleDescription({});
+    refresh();
+}
+
+void DiagnosisPanel::setEvidenceVisible(bool visible) {
+    m_evidenceVisible = visible;
+    refresh();
+}
+
+void DiagnosisPanel::refresh() {
+    m_evidenceName->setText(tr("Seen"));
+    m_bytesName->setText(tr("Bytes"));
+    m_toggle->setText(m_evidenceVisible ? tr("Hide evidence") : tr("Show evidence"));
+    m_toggle->setAccessibleName(m_toggle->text());
+    m_toggle->setVisible(m_hasEvidence);
+    m_body->setVisible(m_hasEvidence && m_evidenceVisible);
+    m_bytesName->setVisible(!m_bytes->text().isEmpty());
+    m_bytes->setVisible(!m_bytes->text().isEmpty());
+    m_evidence->setAccessibleName(tr("What was done and what came back"));
+    m_bytes->setAccessibleName(tr("The bytes that decided"));
+    m_summary->setAccessibleName(m_summary->text());
+    m_advice->setAccessibleName(m_advice->text());
+    setAccessibleName(m_summary->text().isEmpty() ? tr("Verdict") : m_summary->text());
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_diagnosis_panel.cpp"

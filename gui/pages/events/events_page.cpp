@@ -1,0 +1,240 @@
+#include "gui/pages/events/events_page.h"
+
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QLabel>
+#include <QPainter>
+#include <QPushButton>
+#include <QScrollBar>
+#include <QTableView>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include "gui/models/common/saturating.h"
+#include "gui/models/logs/event_log_model.h"
+#include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/tables/cell_paint.h"
+#include "gui/widgets/tables/filter_bar.h"
+#include "gui/widgets/tables/selection_keeper.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kEventGlyphSize = 14;
+
+Glyph rowGlyph(const QModelIndex& index) {
+    const QVariant state = index.data(EventLogModel::StateRole);
+    if (state.isValid()) {
+        return glyphOf(static_cast<swim::State>(state.toInt()));
+    }
+    switch (index.data(EventLogModel::SeverityRole).toInt()) {
+        case EventLogModel::Error:
+            return Glyph::Error;
+        case EventLogModel::Warning:
+            return Glyph::Warning;
+        case EventLogModel::Notice:
+            return Glyph::Info;
+        default:
+            return Glyph::Notice;
+    }
+}
+
+/// Kind with its glyph, the node's name strong, time and source set back.
+class EventDelegate final : public RowDelegate {
+public:
+    using RowDelegate::RowDelegate;
+    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        const int glyph = index.column() == EventLogModel::Kind ? kEventGlyphSize + 6 : 0;
+        return RowDelegate::sizeHint(option, index) + QSize(glyph, 0);
+    }
+
+protected:
+    void paintContent(QPainter& painter, const QRect& content,
+                      const QModelIndex& index) const override {
+        const QString text = index.data(Qt::DisplayRole).toString();
+        QRect textRect = content;
+        TextRun run{text, theme().text2, typeFont(TypeRole::Body)};
+        if (index.column() == EventLogModel::Kind) {
+            paintGlyph(painter,
+                       QRectF(content.left(), content.center().y() - kEventGlyphSize / 2.0 + 1,
+                              kEventGlyphSize, kEventGlyphSize),
+                       rowGlyph(index));
+            textRect.adjust(kEventGlyphSize + 6, 0, 0, 0);
+            run.color = theme().text;
+        } else if (index.column() == EventLogModel::Node) {
+            run.color = theme().text;
+            run.font = typeFont(TypeRole::BodyStrong);
+        } else if (index.column() == EventLogModel::Detail) {
+            run.color = theme().text;
+        }
+        paintRuns(painter, textRect, {run});
+    }
+};
+
+}  // namespace
+
+EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
+    setObjectName(QStringLiteral("eventsView"));
+    m_filter = new FilterBar(this);
+    m_filter->setObjectName(QStringLiteral("eventFilterBar"));
+    addGroups();
+    m_table = new QTableView(this);
+    setUpTable(*m_table, QStringLiteral("eventTable"));
+    m_table->setModel(&model);
+    m_table->setItemDelegate(new EventDelegate(m_table));
+    m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    new SelectionKeeper(*m_table, EventLogModel::NumberRole,
+                        [&model](quint64 number) { return model.rowOf(number); });
+    int column = 0;
+    for (const int width : {184, 128, 118, 420, 140}) {
+        m_table->setColumnWidth(column++, width);
+    }
+    m_table->horizontalHeader()->setStretchLastSection(false);
+    m_table->horizontalHeader()->setSectionResizeMode(EventLogModel::Detail, QHeaderView::Stretch);
+    m_empty = makeEmptyNote(*m_table, QStringLiteral("eventsEmpty"));
+    m_newEventsButton = makeButton(this, QStringLiteral("newEventsButton"), nullptr,
+                                   QStringLiteral("chevron-down"));
+    m_newEventsButton->hide();
+    auto* layout = makeColumn(this);
+    layout->addWidget(m_filter);
+    layout->addWidget(m_table, 1);
+
+    connect(m_filter, &FilterBar::filterChanged, this, [this](const QString& text) {
+        m_model.setFilter(text);
+        refresh();
+    });
+    connect(m_filter, &FilterBar::exitRequested, m_table, qOverload<>(&QWidget::setFocus));
+    connect(&model, &QAbstractItemModel::rowsAboutToBeInserted, this,
+            [this] { m_inserting = true; });
+    connect(&model, &QAbstractItemModel::rowsInserted, this,
+            [this](const QModelIndex&, int first, int last) { onRowsInserted(last - first + 1); });
+    connect(&model, &QAbstractItemModel::modelReset, this, &EventsPage::refresh);
+    connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this, &EventsPage::onScrolled);
+    connect(m_newEventsButton, &QPushButton::clicked, this, &EventsPage::followTail);
+    connect(m_table, &QTableView::doubleClicked, this, [this](const QModelIndex& index) {
+        if (index.data(EventLogModel::GroupRole).toInt() == EventLogModel::Findings) {
+            Q_EMIT findingsRequested();
+        } else {
+            Q_EMIT nodeChosen(index.data(EventLogModel::NodeNameRole).toString());
+        }
+    });
+    onLanguageChange(*this, [this] {
+        retranslate();
+        m_model.retranslate();
+    });
+}
+
+/// The table scrolls once more while it goes, and must not tell it to what is left of its view.
+EventsPage::~EventsPage() {
+    delete m_table;
+}
+
+void EventsPage::addGroups() {
+    auto* groups = new QWidget(m_filter);
+    groups->setObjectName(QStringLiteral("eventGroups"));
+    auto* row = makeRow(groups);
+    m_groups = makeSegments(groups, QStringLiteral("eventGroup"), 4);
+    for (int group = 0; group < m_groups.size(); ++group) {
+        row->addWidget(m_groups[group]);
+        connect(m_groups[group], &QToolButton::toggled, this, [this, group](bool selected) {
+            if (selected) {
+                m_model.setGroup(static_cast<EventLogModel::Group>(group));
+                refresh();
+            }
+        });
+    }
+    m_filter->addTool(groups);
+}
+
+void EventsPage::focusFilter() {
+    m_filter->focusField();
+}
+
+ExportTable EventsPage::plainRows(Rows which) const {
+    return m_model.exportRows(rowIndexes(*m_table, which));
+}
+
+TablePage::RowContext EventsPage::rowContext() const {
+    const QModelIndex cell = m_table->currentIndex();
+    return {cell.data(EventLogModel::MembersRole).toStringList(),
+            cell.data(EventLogModel::FilterRole).toString()};
+}
+
+void EventsPage::filterBy(const QString& term) {
+    m_filter->setText(term);
+}
+
+void EventsPage::onRowsInserted(int count) {
+    m_inserting = false;
+    if (m_following) {
+        m_table->scrollToBottom();
+    } else {
+        m_unseen = addSaturating(m_unseen, static_cast<std::size_t>(count));
+    }
+    refresh();
+}
+
+void EventsPage::onScrolled() {
+    if (m_inserting) {
+        return;
+    }
+    const QScrollBar* bar = m_table->verticalScrollBar();
+    m_following = bar->value() >= bar->maximum();
+    if (m_following) {
+        m_unseen = 0;
+    }
+    refresh();
+}
+
+void EventsPage::followTail() {
+    m_following = true;
+    m_unseen = 0;
+    m_table->scrollToBottom();
+    refresh();
+}
+
+void EventsPage::refresh() {
+    const int visibleCount = m_model.rowCount();
+    const int total = m_model.totalCount();
+    const bool hasAllEvents = !m_model.hasDroppedLines();
+    m_filter->setCount(visibleCount != total
+                           ? (hasAllEvents ? tr("%1 of %n event(s)", nullptr, total)
+                                           : tr("%1 of the last %n event(s)", nullptr, total))
+                                 .arg(visibleCount)
+                       : hasAllEvents ? tr("%n event(s)", nullptr, total)
+                                      : tr("the last %n event(s)", nullptr, total));
+    m_empty->setText(total == 0 ? tr("Quiet so far. Events appear here as they arrive.")
+                                : tr("No event matches the filter."));
+    m_empty->setVisible(visibleCount == 0);
+    m_newEventsButton->setText(tr("%n new", nullptr, m_unseen));
+    m_newEventsButton->setAccessibleName(tr("Go to the newest event"));
+    m_newEventsButton->setVisible(m_unseen > 0);
+    m_newEventsButton->adjustSize();
+    m_newEventsButton->move(width() - m_newEventsButton->width() - 24,
+                            height() - m_newEventsButton->height() - 16);
+    m_newEventsButton->raise();
+}
+
+void EventsPage::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    refresh();
+}
+
+void EventsPage::retranslate() {
+    setAccessibleName(tr("Events"));
+    m_filter->setPlaceholder(tr("Filter events"));
+    const QStringList groups{tr("All"), tr("Members"), tr("Findings"), tr("Messages")};
+    for (int group = 0; group < m_groups.size(); ++group) {
+        m_groups[group]->setText(groups[group]);
+        m_groups[group]->setAccessibleName(tr("Show: %1").arg(groups[group]));
+    }
+    m_table->setAccessibleName(tr("Events, oldest first"));
+    m_empty->setAccessibleName(tr("Why the table is empty"));
+    refresh();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_events_page.cpp"

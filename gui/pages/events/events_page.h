@@ -1,0 +1,59 @@
+#pragma once
+
+#include <QWidget>
+
+#include "gui/pages/table_page.h"
+
+class QLabel;
+class QPushButton;
+class QTableView;
+class QToolButton;
+
+namespace swimscope::gui {
+
+class EventLogModel;
+class FilterBar;
+
+/// What happened, newest at the bottom. Follows the tail until the person scrolls up; then a button
+/// counts what arrived since.
+class EventsPage final : public QWidget, public TablePage {
+    Q_OBJECT
+
+public:
+    explicit EventsPage(EventLogModel& model, QWidget* parent = nullptr);
+    ~EventsPage() override;
+    void focusFilter();
+    QTableView& table() { return *m_table; }
+    ExportTable plainRows(Rows which) const override;
+    RowContext rowContext() const override;
+    void filterBy(const QString& term) override;
+    bool isFollowing() const { return m_following; }
+
+Q_SIGNALS:
+    void nodeChosen(const QString& name);
+    void findingsRequested();
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    void addGroups();
+    void onRowsInserted(int count);
+    void onScrolled();
+    void followTail();
+    void refresh();
+    void retranslate();
+
+    EventLogModel& m_model;
+    FilterBar* m_filter;
+    /// By EventLogModel::Group.
+    QList<QToolButton*> m_groups;
+    QTableView* m_table;
+    QLabel* m_empty;
+    QPushButton* m_newEventsButton;
+    int m_unseen = 0;
+    bool m_following = true;
+    bool m_inserting = false;
+};
+
+}  // namespace swimscope::gui

@@ -1,0 +1,186 @@
+#include "gui/pages/findings/finding_card.h"
+
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QVBoxLayout>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/status/findings_model.h"
+#include "gui/pages/row_menu.h"
+#include "gui/widgets/style/severity_glyph.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+QString formatBulletList(const QStringList& lines) {
+    return lines.isEmpty() ? QString()
+                           : QStringLiteral("•  ") + lines.join(QStringLiteral("\n•  "));
+}
+
+}  // namespace
+
+FindingCard::FindingCard(QWidget* parent) : QFrame(parent) {
+    setObjectName(QStringLiteral("findingDetails"));
+    setProperty("panel", QStringLiteral("side"));
+    QScrollArea* scroll = makeScrollArea(this, QStringLiteral("findingScroll"), makeBody());
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(1, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(scroll, 1);
+    layout->addWidget(makeFooter());
+    onLanguageChange(*this, [this] { retranslate(); });
+}
+
+QWidget* FindingCard::makeBody() {
+    auto* body = new QWidget;
+    body->setObjectName(QStringLiteral("findingBody"));
+    m_glyph = new GlyphLabel(Glyph::Info, 20, body);
+    m_title = makeLabel(body, QStringLiteral("findingTitle"), TypeRole::Page);
+    m_since = makeLabel(body, QStringLiteral("findingSince"), TypeRole::Small, "secondary");
+    m_evidenceTitle = makeLabel(body, QStringLiteral("evidenceTitle"), TypeRole::Heading);
+    m_evidence = makeLabel(body, QStringLiteral("findingEvidence"));
+    m_adviceTitle = makeLabel(body, QStringLiteral("adviceTitle"), TypeRole::Heading);
+    m_advice = makeLabel(body, QStringLiteral("findingAdvice"));
+    m_lookupButton =
+        makeButton(body, QStringLiteral("findingSearch"), nullptr, QStringLiteral("search"));
+    connect(m_lookupButton, &QPushButton::clicked, this, &FindingCard::lookupRequested);
+    m_acknowledge = makeButton(body, QStringLiteral("findingAcknowledge"));
+    connect(m_acknowledge, &QPushButton::clicked, this, [this] {
+        Q_EMIT acknowledgeRequested(QStringList(m_deadNodes.names), !m_deadNodes.acknowledged);
+    });
+    for (QLabel* label : {m_title, m_evidence, m_advice}) {
+        label->setWordWrap(true);
+        // What peers say is never taken for markup.
+        label->setTextFormat(Qt::PlainText);
+        label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    }
+    auto* header = new QHBoxLayout;
+    header->setSpacing(10);
+    header->addWidget(m_glyph, 0, Qt::AlignTop);
+    header->addWidget(m_title, 1);
+    auto* column = new QVBoxLayout(body);
+    column->setContentsMargins(20, 16, 20, 16);
+    column->setSpacing(6);
+    column->addLayout(header);
+    column->addWidget(m_since);
+    column->addSpacing(12);
+    column->addWidget(m_evidenceTitle);
+    column->addWidget(m_evidence);
+    column->addSpacing(12);
+    column->addWidget(m_adviceTitle);
+    column->addWidget(m_advice);
+    column->addWidget(m_lookupButton, 0, Qt::AlignLeft);
+    column->addWidget(m_acknowledge, 0, Qt::AlignLeft);
+    column->addStretch(1);
+    return body;
+}
+
+QWidget* FindingCard::makeFooter() {
+    auto* footer = makePanel(this, QStringLiteral("findingFoot"), "foot");
+    m_show = makeButton(footer, QStringLiteral("findingShow"), "primary");
+    m_check = makeButton(footer, QStringLiteral("findingCheck"), nullptr, QStringLiteral("peek"));
+    m_copy = makeButton(footer, QStringLiteral("findingCopy"), nullptr, QStringLiteral("copy"));
+    m_mute = makeButton(footer, QStringLiteral("findingMute"), "flat");
+    m_mute->setCheckable(true);
+    m_mute->hide();
+    auto* row = new QHBoxLayout(footer);
+    row->setContentsMargins(20, 10, 20, 10);
+    row->setSpacing(8);
+    row->addWidget(m_show);
+    row->addWidget(m_check);
+    row->addWidget(m_copy);
+    row->addStretch(1);
+    row->addWidget(m_mute);
+    connect(m_show, &QPushButton::clicked, this, [this] {
+        if (!m_nodes.isEmpty()) {
+            // A copy: showing the member may fill this card anew.
+            Q_EMIT nodeRequested(QString(m_nodes.first()));
+        }
+    });
+    connect(m_check, &QPushButton::clicked, this,
+            [this] { m_isLinkFinding ? Q_EMIT measureRequested() : Q_EMIT pollRequested(); });
+    connect(m_copy, &QPushButton::clicked, this, &FindingCard::copyRequested);
+    connect(m_mute, &QPushButton::clicked, this, &FindingCard::muteRequested);
+    return footer;
+}
+
+void FindingCard::showFinding(const QModelIndex& finding, qint64 now) {
+    const qint64 since = finding.data(FindingsModel::SinceRole).toLongLong();
+    const qint64 until = finding.data(FindingsModel::UntilRole).toLongLong();
+    const bool before = finding.data(FindingsModel::SinceIsUpperBoundRole).toBool();
+    const QString start = TextFormat::startTime(since, before);
+    const auto severity =
+        static_cast<diagnosis::Severity>(finding.data(FindingsModel::SeverityRole).toInt());
+    m_glyph->setGlyph(glyphOf(severity));
+    m_title->setText(finding.data().toString());
+    const QString severityText = FindingsModel::severityLabel(severity);
+    m_since->setText(until == 0
+                         ? tr("%1, since %2, for %3")
+                               .arg(severityText, start, TextFormat::age(now - since, before))
+                         : tr("%1, over: from %2 to %3, for %4")
+                               .arg(severityText, start, TextFormat::shortTime(until),
+                                    TextFormat::age(until - since, before)));
+    const QStringList evidence = finding.data(FindingsModel::EvidenceRole).toStringList();
+    m_evidence->setText(formatBulletList(evidence));
+    m_evidenceTitle->setVisible(!evidence.isEmpty());
+    m_advice->setText(finding.data(FindingsModel::AdviceRole).toString());
+    // Nobody has to do anything about what is over.
+    m_advice->setVisible(until == 0 && !m_advice->text().isEmpty());
+    m_adviceTitle->setVisible(until == 0 && !m_advice->text().isEmpty());
+    m_nodes = finding.data(FindingsModel::NodesRole).toStringList();
+    // Some are about no single member.
+    m_show->setVisible(!m_nodes.isEmpty());
+    m_deadNodes = finding.data(FindingsModel::DeadNodesRole).value<DeadNodes>();
+    RowMenu::updateAcknowledgeButton(*m_acknowledge, m_deadNodes);
+    m_isLinkFinding = finding.data(FindingsModel::IsConnectivityRole).toBool();
+    updateCheckButtonName();
+    m_lookupButton->setVisible(m_manualLookup &&
+                               finding.data(FindingsModel::AddressUnknownRole).toBool());
+}
+
+void FindingCard::setCanPoll(bool can) {
+    m_check->setEnabled(can);
+    m_check->setToolTip(can ? QString() : tr("Nobody is read at the moment"));
+}
+
+void FindingCard::updateCheckButtonName() {
+    m_check->setAccessibleName(m_isLinkFinding ? tr("Measure the links between all members again")
+                                               : tr("Read the tables of all members again"));
+}
+
+void FindingCard::setManualLookup(bool manual) {
+    m_manualLookup = manual;
+}
+
+void FindingCard::setMute(bool available, bool muted) {
+    m_mute->setVisible(available);
+    m_mute->setChecked(muted);
+    m_mute->setText(muted ? tr("Muted") : tr("Mute"));
+}
+
+void FindingCard::retranslate() {
+    m_evidenceTitle->setText(tr("Evidence"));
+    m_adviceTitle->setText(tr("What to do"));
+    m_show->setText(tr("Show me"));
+    m_show->setAccessibleName(tr("Show the member among the nodes"));
+    m_check->setText(tr("Check again"));
+    updateCheckButtonName();
+    setCanPoll(m_check->isEnabledTo(this));
+    m_lookupButton->setText(tr("Ask where they are"));
+    m_lookupButton->setToolTip(tr(
+        "Asks Serf agents where they last saw these members, by one message for each. Otherwise a "
+        "peek only reads."));
+    m_copy->setText(tr("Copy report"));
+    m_copy->setAccessibleName(tr("Copy the finding as text"));
+    m_mute->setAccessibleName(tr("No alerts on the desktop about this finding"));
+    m_mute->setToolTip(
+        tr("No alerts on the desktop about this finding, not even when it comes back"));
+    setMute(!m_mute->isHidden(), m_mute->isChecked());
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_finding_card.cpp"

@@ -1,0 +1,318 @@
+#include "gui/pages/findings/findings_page.h"
+
+#include <QApplication>
+#include <QClipboard>
+#include <QDateTime>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QListView>
+#include <QPainter>
+#include <QStyledItemDelegate>
+#include <QToolButton>
+#include <QVBoxLayout>
+#include <utility>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/status/findings_model.h"
+#include "gui/pages/findings/finding_card.h"
+#include "gui/widgets/style/severity_glyph.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kListWidth = 360;
+constexpr int kFindingBarHeight = 40;
+constexpr int kFindingGlyphSize = 16;
+constexpr int kTextLeft = 42;
+constexpr int kDividerHeight = 34;
+
+/// Mark and sentence, below it the word and how long it has been so. Above the first one that is
+/// over stands what the rest of the list is.
+class FindingDelegate final : public QStyledItemDelegate {
+public:
+    FindingDelegate(const FindingsModel& model, QObject* parent)
+        : QStyledItemDelegate(parent), m_model(model) {}
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option,
+               const QModelIndex& index) const override {
+        const bool resolved = isResolved(index);
+        const QRect row = option.rect.adjusted(0, dividerHeight(index), 0, 0);
+        if (row.top() > option.rect.top()) {
+            paintDivider(*painter, option.rect);
+        }
+        const bool selected = option.state.testFlag(QStyle::State_Selected);
+        const bool hovered = option.state.testFlag(QStyle::State_MouseOver);
+        painter->fillRect(row, selected ? theme().sel : hovered ? theme().hover : theme().surface);
+        if (selected) {
+            painter->fillRect(QRect(row.topLeft(), QSize(3, row.height())), theme().accent);
+        }
+        painter->setPen(theme().border);
+        painter->drawLine(row.bottomLeft(), row.bottomRight());
+        const auto severity =
+            static_cast<diagnosis::Severity>(index.data(FindingsModel::SeverityRole).toInt());
+        paintGlyph(*painter,
+                   QRectF(row.left() + 14, row.top() + 11, kFindingGlyphSize, kFindingGlyphSize),
+                   resolved ? Glyph::Ok : glyphOf(severity));
+        const QRect text = row.adjusted(kTextLeft, 10, -14, -10);
+        painter->setFont(typeFont(selected ? TypeRole::BodyStrong : TypeRole::Body));
+        painter->setPen(resolved ? theme().text2 : theme().text);
+        painter->drawText(text, Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap,
+                          index.data().toString());
+        painter->setFont(typeFont(TypeRole::Small));
+        painter->setPen(resolved ? theme().text3 : theme().text2);
+        painter->drawText(text, Qt::AlignLeft | Qt::AlignBottom, formatSubtitle(index));
+    }
+
+    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        const auto* list = qobject_cast<const QListView*>(option.widget);
+        const int width = list != nullptr ? list->viewport()->width() : kListWidth;
+        const QRect bounds(0, 0, width - kTextLeft - 14, 1000);
+        const QFontMetrics strong(typeFont(TypeRole::BodyStrong));
+        const int text =
+            strong.boundingRect(bounds, Qt::AlignLeft | Qt::TextWordWrap, index.data().toString())
+                .height();
+        return {width, dividerHeight(index) + text +
+                           QFontMetrics(typeFont(TypeRole::Small)).height() + 24};
+    }
+
+private:
+    static bool isResolved(const QModelIndex& index) {
+        return index.data(FindingsModel::UntilRole).toLongLong() != 0;
+    }
+    int dividerHeight(const QModelIndex& index) const {
+        return index.row() == m_model.activeCount() && isResolved(index) ? scaled(kDividerHeight)
+                                                                         : 0;
+    }
+    static QString formatSubtitle(const QModelIndex& index) {
+        const qint64 until = index.data(FindingsModel::UntilRole).toLongLong();
+        const QString since =
+            TextFormat::startTime(index.data(FindingsModel::SinceRole).toLongLong(),
+                                  index.data(FindingsModel::SinceIsUpperBoundRole).toBool());
+        const QString severityText =
+            index.siblingAtColumn(FindingsModel::Severity).data().toString();
+        if (index.data(FindingsModel::AcknowledgedRole).toBool()) {
+            return FindingsPage::tr("%1, since %2, acknowledged").arg(severityText, since);
+        }
+        return until == 0 ? FindingsPage::tr("%1, since %2").arg(severityText, since)
+                          : FindingsPage::tr("%1, from %2 to %3")
+                                .arg(severityText, since, TextFormat::shortTime(until));
+    }
+    static void paintDivider(QPainter& painter, const QRect& rect) {
+        const QRect title(rect.left(), rect.top(), rect.width(), scaled(kDividerHeight));
+        painter.fillRect(title, theme().sunken);
+        painter.setPen(theme().border);
+        painter.drawLine(title.bottomLeft(), title.bottomRight());
+        painter.setPen(theme().text2);
+        painter.setFont(typeFont(TypeRole::SmallStrong));
+        painter.drawText(title.adjusted(14, 0, -14, 0), Qt::AlignLeft | Qt::AlignVCenter,
+                         FindingsPage::tr("Over"));
+    }
+
+    const FindingsModel& m_model;
+};
+
+}  // namespace
+
+FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
+    : QWidget(parent), m_model(model) {
+    setObjectName(QStringLiteral("findingsView"));
+    m_list = new QListView(this);
+    m_list->setObjectName(QStringLiteral("findingsList"));
+    m_list->setModel(&model);
+    m_list->setModelColumn(FindingsModel::Text);
+    m_list->setItemDelegate(new FindingDelegate(model, m_list));
+    m_list->setFrameShape(QFrame::NoFrame);
+    m_list->setMouseTracking(true);
+    m_list->setFixedWidth(kListWidth);
+    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
+    m_list->setResizeMode(QListView::Adjust);
+    m_empty = makeLabel(this, QStringLiteral("findingsEmpty"), TypeRole::Body, "secondary");
+    m_empty->setContentsMargins(20, 20, 20, 20);
+    m_empty->setAlignment(Qt::AlignCenter);
+    m_empty->setWordWrap(true);
+    m_card = new FindingCard(this);
+    auto* row = new QHBoxLayout;
+    row->setSpacing(0);
+    row->addWidget(m_list);
+    row->addWidget(m_card, 1);
+    row->addWidget(m_empty, 1);
+    auto* column = makeColumn(this);
+    column->addWidget(makeBar());
+    column->addLayout(row, 1);
+    connect(&model, &FindingsModel::statusUpdated, this, &FindingsPage::refresh);
+    connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this,
+            [this](const QModelIndex& current) {
+                if (current.isValid()) {
+                    m_key = m_model.keyAt(current.row());
+                    showSelected();
+                }
+            });
+    connect(m_card, &FindingCard::nodeRequested, this, &FindingsPage::nodeRequested);
+    connect(m_card, &FindingCard::pollRequested, this, &FindingsPage::pollRequested);
+    connect(m_card, &FindingCard::measureRequested, this, &FindingsPage::measureRequested);
+    connect(m_card, &FindingCard::lookupRequested, this, &FindingsPage::lookupRequested);
+    connect(m_card, &FindingCard::acknowledgeRequested, this, &FindingsPage::acknowledgeRequested);
+    connect(m_card, &FindingCard::copyRequested, this,
+            [this] { QApplication::clipboard()->setText(selectedText()); });
+    connect(m_card, &FindingCard::muteRequested, this, [this](bool mute) {
+        Q_EMIT muteRequested(
+            m_model.index(selectedRow(), 0).data(FindingsModel::KeyRole).toString(), mute);
+        showSelected();
+    });
+    onLanguageChange(*this, [this] { retranslate(); });
+}
+
+QWidget* FindingsPage::makeBar() {
+    auto* bar = makePanel(this, QStringLiteral("findingsBar"), "bar");
+    setScaledHeight(*bar, kFindingBarHeight);
+    auto* row = new QHBoxLayout(bar);
+    row->setContentsMargins(12, 0, 12, 0);
+    row->setSpacing(0);
+    m_filterButtons = makeSegments(bar, QStringLiteral("findingsShown"), 3);
+    for (QToolButton* segment : std::as_const(m_filterButtons)) {
+        row->addWidget(segment);
+        connect(segment, &QToolButton::toggled, this, &FindingsPage::applyFilter);
+    }
+    row->addSpacing(16);
+    for (const auto severity :
+         {diagnosis::Severity::Critical, diagnosis::Severity::Warning, diagnosis::Severity::Info}) {
+        row->addWidget(new GlyphLabel(glyphOf(severity), 14, bar));
+        row->addSpacing(6);
+        m_counts << makeLabel(bar, QStringLiteral("findingCount%1").arg(m_counts.size()));
+        row->addWidget(m_counts.last());
+        row->addSpacing(14);
+    }
+    m_checked = makeLabel(bar, QStringLiteral("findingsChecked"), TypeRole::Small, "secondary");
+    row->addStretch(1);
+    row->addWidget(m_checked);
+    return bar;
+}
+
+int FindingsPage::selectedRow() const {
+    return m_model.rowOf(m_key);
+}
+
+void FindingsPage::select(int row) {
+    if (m_list->isRowHidden(row)) {
+        m_filterButtons[All]->click();
+    }
+    m_list->setCurrentIndex(m_model.index(row, FindingsModel::Text));
+}
+
+ExportTable FindingsPage::plainRows(Rows which) const {
+    QList<int> rows = allRows(m_model.rowCount());
+    rows.removeIf([this, which](int row) {
+        return which == Rows::Selected ? row != selectedRow() : m_list->isRowHidden(row);
+    });
+    return m_model.exportRows(rows);
+}
+
+TablePage::RowContext FindingsPage::rowContext() const {
+    return {m_model.index(selectedRow(), 0).data(FindingsModel::NodesRole).toStringList(), {}};
+}
+
+QString FindingsPage::selectedText() const {
+    return selectedRow() < 0 ? QString() : m_model.toPlainText(selectedRow());
+}
+
+void FindingsPage::tick(qint64 now) {
+    m_now = now;
+    m_checked->setText(
+        m_model.updatedAt() == 0
+            ? QString()
+            : tr("checked %1 ago").arg(TextFormat::duration(m_now - m_model.updatedAt())));
+    showSelected();
+}
+
+void FindingsPage::setCanPoll(bool can) {
+    m_card->setCanPoll(can);
+}
+
+void FindingsPage::setManualLookup(bool manual) {
+    m_card->setManualLookup(manual);
+    showSelected();
+}
+
+void FindingsPage::setMutePredicate(std::function<bool(const QString& key)> isMuted) {
+    m_isMuted = std::move(isMuted);
+    showSelected();
+}
+
+void FindingsPage::refresh() {
+    const int activeCount = m_model.activeCount();
+    m_filterButtons[All]->setText(tr("All"));
+    m_filterButtons[Active]->setText(tr("Now %1").arg(activeCount));
+    m_filterButtons[Resolved]->setText(tr("Over %1").arg(m_model.rowCount() - activeCount));
+    for (QToolButton* segment : std::as_const(m_filterButtons)) {
+        segment->setAccessibleName(segment->text());
+    }
+    const diagnosis::Severity severities[] = {
+        diagnosis::Severity::Critical, diagnosis::Severity::Warning, diagnosis::Severity::Info};
+    for (int i = 0; i < std::ssize(severities); ++i) {
+        const int count = m_model.countBySeverity(severities[i]);
+        m_counts[i]->setText(TextFormat::number(count));
+        m_counts[i]->setAccessibleName(
+            QStringLiteral("%1: %2").arg(FindingsModel::severityLabel(severities[i])).arg(count));
+        m_counts[i]->setToolTip(m_counts[i]->accessibleName());
+    }
+    applyFilter();
+    tick(QDateTime::currentMSecsSinceEpoch());
+}
+
+/// Rows that are not wanted are hidden; the chosen one goes to the first that is left.
+void FindingsPage::applyFilter() {
+    const int activeCount = m_model.activeCount();
+    int first = -1;
+    for (int row = 0; row < m_model.rowCount(); ++row) {
+        const bool hidden = m_filterButtons[row < activeCount ? Resolved : Active]->isChecked();
+        m_list->setRowHidden(row, hidden);
+        first = first < 0 && !hidden ? row : first;
+    }
+    m_empty->setText(m_model.status() == nullptr
+                         ? tr("Findings appear here as soon as members have answered.")
+                     : m_filterButtons[Resolved]->isChecked()
+                         ? tr("Nothing has come and gone since this session began.")
+                         : tr("Nothing is amiss in what the members have said so far."));
+    m_list->setVisible(first >= 0);
+    m_card->setVisible(first >= 0);
+    m_empty->setVisible(first < 0);
+    const int selected = selectedRow();
+    const int target = selected >= 0 && !m_list->isRowHidden(selected) ? selected : first;
+    if (target >= 0 && m_list->currentIndex().row() != target) {
+        select(target);
+    }
+}
+
+void FindingsPage::showSelected() {
+    const int row = selectedRow();
+    if (row < 0) {
+        return;
+    }
+    const QModelIndex index = m_model.index(row, FindingsModel::Text);
+    m_card->showFinding(index, m_now);
+    m_card->setMute(m_isMuted != nullptr,
+                    m_isMuted && m_isMuted(index.data(FindingsModel::KeyRole).toString()));
+}
+
+/// Whoever comes back to the page looks for what is wrong now, and not for what was.
+void FindingsPage::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    if (selectedRow() >= m_model.activeCount() && m_model.activeCount() > 0 &&
+        !m_filterButtons[Resolved]->isChecked()) {
+        select(0);
+    }
+}
+
+void FindingsPage::retranslate() {
+    setAccessibleName(tr("Findings"));
+    m_list->setAccessibleName(tr("Findings, the gravest first"));
+    refresh();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_findings_page.cpp"

@@ -1,0 +1,70 @@
+#pragma once
+
+#include <QWidget>
+#include <functional>
+
+#include "gui/pages/table_page.h"
+
+class QLabel;
+class QListView;
+class QToolButton;
+
+namespace swimscope::gui {
+
+class FindingCard;
+class FindingsModel;
+
+/// What is not as it should be, what was, and the chosen finding with evidence and advice.
+class FindingsPage final : public QWidget, public TablePage {
+    Q_OBJECT
+
+public:
+    enum StatusFilter { All, Active, Resolved };
+
+    explicit FindingsPage(FindingsModel& model, QWidget* parent = nullptr);
+    void select(int row);
+    QListView& list() { return *m_list; }
+    ExportTable plainRows(Rows which) const override;
+    RowContext rowContext() const override;
+    /// For a ticket.
+    QString selectedText() const override;
+    void tick(qint64 now);
+    void setCanPoll(bool can);
+    /// As FindingCard's.
+    void setManualLookup(bool manual);
+    /// Answers whether alerts about a finding are muted; none: there are no alerts.
+    void setMutePredicate(std::function<bool(const QString& key)> isMuted);
+
+Q_SIGNALS:
+    void nodeRequested(const QString& name);
+    void pollRequested();
+    void measureRequested();
+    void lookupRequested();
+    void acknowledgeRequested(const QStringList& nodes, bool acknowledged);
+    /// By findingKey().
+    void muteRequested(const QString& key, bool mute);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+
+private:
+    QWidget* makeBar();
+    void refresh();
+    void applyFilter();
+    void showSelected();
+    int selectedRow() const;
+    void retranslate();
+
+    FindingsModel& m_model;
+    QList<QToolButton*> m_filterButtons;
+    QList<QLabel*> m_counts;
+    QLabel* m_checked;
+    QListView* m_list;
+    FindingCard* m_card;
+    QLabel* m_empty;
+    std::function<bool(const QString&)> m_isMuted;
+    QString m_key;
+    qint64 m_now = 0;
+};
+
+}  // namespace swimscope::gui

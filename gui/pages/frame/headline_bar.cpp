@@ -1,0 +1,229 @@
+#include "gui/pages/frame/headline_bar.h"
+
+#include <QPainter>
+#include <QPushButton>
+#include <QTextLayout>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/status/findings_model.h"
+#include "gui/pages/row_menu.h"
+#include "gui/widgets/style/icons.h"
+#include "gui/widgets/style/severity_glyph.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kHeadlineHeight = 32;
+constexpr int kHeadlineEdge = 6;
+constexpr int kHeadlineMarkLeft = 20;
+constexpr int kHeadlineMark = 16;
+constexpr int kHeadlineTextLeft = 46;
+constexpr int kHeadlineRight = 12;
+constexpr int kHeadlineGap = 16;
+
+using Level = ClusterHeadline::Level;
+using Target = diagnosis::Headline::Page;
+
+struct HeadlineColors {
+    QColor background;
+    QColor edge;
+    QColor text;
+};
+
+/// Health is quiet; only what is wrong has a ground of its own.
+HeadlineColors headlineColors(Level level) {
+    const Theme& t = theme();
+    switch (level) {
+        case Level::Critical:
+            return {t.errorB, t.danger, t.text};
+        case Level::Warning:
+            return {t.warnB, t.warnF, t.text};
+        case Level::Info:
+            return {t.window, t.info, t.text};
+        case Level::Healthy:
+        case Level::Unknown:
+            break;
+    }
+    return {t.window, t.window, t.text2};
+}
+
+QFont headlineFont(Level level) {
+    return typeFont(level == Level::Healthy ? TypeRole::Body : TypeRole::BodyStrong);
+}
+
+QString targetIconName(Target target) {
+    switch (target) {
+        case Target::MemberViews:
+            return QStringLiteral("beliefs");
+        case Target::Connectivity:
+            return QStringLiteral("links");
+        case Target::Findings:
+            return QStringLiteral("findings");
+        case Target::Nodes:
+            break;
+    }
+    return QStringLiteral("nodes");
+}
+
+}  // namespace
+
+HeadlineBar::HeadlineBar(const FindingsModel& model, QWidget* parent)
+    : QAbstractButton(parent), m_model(model) {
+    setObjectName(QStringLiteral("headlineBar"));
+    setFocusPolicy(Qt::TabFocus);
+    setAttribute(Qt::WA_Hover);
+    setCursor(Qt::PointingHandCursor);
+    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    m_acknowledge = makeButton(this, QStringLiteral("headlineAcknowledge"), "link");
+    m_acknowledge->hide();
+    connect(m_acknowledge, &QPushButton::clicked, this, [this] {
+        const DeadNodes dead = m_model.headline().deadNodes();
+        Q_EMIT acknowledgeRequested(dead.names, !dead.acknowledged);
+    });
+    connect(&model, &FindingsModel::statusUpdated, this, &HeadlineBar::refresh);
+    connect(&Zoom::instance(), &Zoom::changed, this, &HeadlineBar::fitHeight);
+    onLanguageChange(*this, [this] { refresh(); });
+}
+
+QSize HeadlineBar::sizeHint() const {
+    return {600, scaled(kHeadlineHeight)};
+}
+
+QString HeadlineBar::targetPageName() const {
+    switch (m_model.headline().targetPage()) {
+        case Target::MemberViews:
+            return tr("Beliefs");
+        case Target::Connectivity:
+            return tr("Links");
+        case Target::Findings:
+            return tr("Findings");
+        case Target::Nodes:
+            break;
+    }
+    return tr("Nodes");
+}
+
+void HeadlineBar::refresh() {
+    const ClusterHeadline& headline = m_model.headline();
+    const QString fullText =
+        QStringList{headline.text(), headline.timeText()}.join(QLatin1Char(' '));
+    setVisible(headline.isKnown());
+    setAccessibleName(
+        headline.isKnown()
+            ? tr("%1: %2", "how grave, what").arg(headline.levelLabel(), fullText.trimmed())
+            : tr("Nothing is known of the cluster yet"));
+    setAccessibleDescription(tr("Press to see it in %1").arg(targetPageName()));
+    setToolTip(
+        TextFormat::toolTip(fullText.trimmed() + QLatin1Char('\n') + accessibleDescription()));
+    placeAcknowledgeButton();
+    fitHeight();
+    update();
+}
+
+void HeadlineBar::placeAcknowledgeButton() {
+    RowMenu::updateAcknowledgeButton(*m_acknowledge, m_model.headline().deadNodes());
+    const QSize size = m_acknowledge->sizeHint();
+    m_acknowledge->setGeometry(width() - targetLinkWidth() - size.width(),
+                               (scaled(kHeadlineHeight) - size.height()) / 2, size.width(),
+                               size.height());
+}
+
+int HeadlineBar::targetLinkWidth() const {
+    return kHeadlineRight +
+           QFontMetrics(typeFont(TypeRole::Body)).horizontalAdvance(targetPageName()) + 6 +
+           kHeadlineMark + kHeadlineGap;
+}
+
+QRect HeadlineBar::textRect() const {
+    const QFontMetrics body(typeFont(TypeRole::Body));
+    const QString when = m_model.headline().timeText();
+    const int right = targetLinkWidth() +
+                      (m_acknowledge->isHidden() ? 0 : m_acknowledge->width() + kHeadlineGap) +
+                      (when.isEmpty() ? 0 : body.horizontalAdvance(when) + kHeadlineGap);
+    return rect().adjusted(kHeadlineTextLeft, 0, -right, 0);
+}
+
+QStringList HeadlineBar::lines() const {
+    const ClusterHeadline& headline = m_model.headline();
+    const QFont font = headlineFont(headline.level());
+    const QFontMetrics metrics(font);
+    const int available = qMax(40, textRect().width());
+    const QString text = headline.text();
+    if (metrics.horizontalAdvance(text) <= available) {
+        return {text};
+    }
+    QTextLayout layout(text, font);
+    layout.beginLayout();
+    QTextLine first = layout.createLine();
+    first.setLineWidth(available);
+    const int cut = first.textLength();
+    layout.endLayout();
+    return {text.left(cut).trimmed(), elideText(text.mid(cut), font, available)};
+}
+
+void HeadlineBar::fitHeight() {
+    const int more = lines().size() > 1 ? QFontMetrics(typeFont(TypeRole::Body)).height() : 0;
+    const int height = scaled(kHeadlineHeight) + more;
+    if (height != minimumHeight() || height != maximumHeight()) {
+        setFixedHeight(height);
+    }
+}
+
+void HeadlineBar::paintEvent(QPaintEvent*) {
+    const ClusterHeadline& headline = m_model.headline();
+    const HeadlineColors colors = headlineColors(headline.level());
+    QPainter painter(this);
+    painter.fillRect(rect(), colors.background);
+    painter.fillRect(QRect(0, 0, kHeadlineEdge, height()), colors.edge);
+    painter.fillRect(QRect(0, height() - 1, width(), 1), theme().border);
+    paintGlyph(painter,
+               QRectF(kHeadlineMarkLeft, (scaled(kHeadlineHeight) - kHeadlineMark) / 2.0,
+                      kHeadlineMark, kHeadlineMark),
+               glyphOf(headline.level()));
+
+    const QStringList textLines = lines();
+    const QFontMetrics metrics(headlineFont(headline.level()));
+    const QRect available = textRect();
+    const int top = (height() - metrics.height() * static_cast<int>(textLines.size())) / 2;
+    painter.setFont(headlineFont(headline.level()));
+    painter.setPen(colors.text);
+    int widest = 0;
+    for (int i = 0; i < textLines.size(); ++i) {
+        const QRect line(available.left(), top + i * metrics.height(), available.width(),
+                         metrics.height());
+        painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, textLines[i]);
+        widest = qMax(widest, metrics.horizontalAdvance(textLines[i]));
+    }
+    const QFont body = typeFont(TypeRole::Body);
+    painter.setFont(body);
+    painter.setPen(theme().text2);
+    painter.drawText(QRect(available.left() + widest + 8, top, width(), metrics.height()),
+                     Qt::AlignLeft | Qt::AlignVCenter, headline.timeText());
+
+    const int nameWidth = QFontMetrics(body).horizontalAdvance(targetPageName());
+    const QRect target(width() - kHeadlineRight - nameWidth, 0, nameWidth, scaled(kHeadlineHeight));
+    const QColor link = underMouse() || hasFocus() ? theme().link : theme().text2;
+    painter.setPen(link);
+    painter.drawText(target, Qt::AlignVCenter | Qt::AlignLeft, targetPageName());
+    painter.drawPixmap(target.left() - kHeadlineMark - 6, (target.height() - kHeadlineMark) / 2,
+                       iconPixmap(targetIconName(headline.targetPage()), link, kHeadlineMark,
+                                  devicePixelRatioF()));
+    if (hasFocus()) {
+        painter.setPen(QPen(theme().focus, 2));
+        painter.drawRect(rect().adjusted(1, 1, -1, -1));
+    }
+}
+
+void HeadlineBar::resizeEvent(QResizeEvent* event) {
+    QAbstractButton::resizeEvent(event);
+    placeAcknowledgeButton();
+    fitHeight();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_headline_bar.cpp"

@@ -1,0 +1,156 @@
+#include "gui/pages/frame/session_pages.h"
+
+#include <QFrame>
+#include <QHBoxLayout>
+#include <QListView>
+#include <QPushButton>
+#include <QStackedWidget>
+#include <QTableView>
+#include <QVBoxLayout>
+
+#include "gui/models/logs/event_log_model.h"
+#include "gui/models/logs/message_log_model.h"
+#include "gui/models/nodes/node_table_model.h"
+#include "gui/models/status/session_status.h"
+#include "gui/pages/connectivity/connectivity_matrix.h"
+#include "gui/pages/connectivity/connectivity_page.h"
+#include "gui/pages/events/events_page.h"
+#include "gui/pages/findings/findings_page.h"
+#include "gui/pages/frame/failure_banner.h"
+#include "gui/pages/frame/notice_banner.h"
+#include "gui/pages/frame/side_bar.h"
+#include "gui/pages/member_views/member_views_matrix.h"
+#include "gui/pages/member_views/member_views_page.h"
+#include "gui/pages/messages/message_composer.h"
+#include "gui/pages/messages/messages_page.h"
+#include "gui/pages/nodes/node_table_view.h"
+#include "gui/pages/nodes/nodes_page.h"
+#include "gui/pages/nodes/selection_summary.h"
+#include "gui/pages/row_menu.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/tables/matrix_view.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kConsoleBarHeight = 30;
+
+/// To the first of its kind that one sees.
+template <typename View>
+bool focusFirstVisible(const QWidget& page) {
+    for (View* view : page.findChildren<View*>()) {
+        if (view->isVisible()) {
+            view->setFocus();
+            return true;
+        }
+    }
+    return false;
+}
+
+}  // namespace
+
+SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(parent) {
+    setObjectName(QStringLiteral("sessionPages"));
+    m_stack = new QStackedWidget(this);
+    m_stack->setObjectName(QStringLiteral("viewStack"));
+    m_nodes = new NodesPage(models.nodes, m_stack);
+    m_memberViews = new MemberViewsPage(models.memberViews, m_stack);
+    m_connectivity = new ConnectivityPage(models.connectivity, m_stack);
+    m_findings = new FindingsPage(models.findings, m_stack);
+    m_events = new EventsPage(models.events, m_stack);
+    m_messages = new MessagesPage(models.messages, m_stack);
+    m_rowMenu = new RowMenu(models.nodes, models.memberViews, models.status, this);
+    m_rowMenu->attach(m_nodes->table(), *m_nodes, SideBar::Nodes);
+    m_rowMenu->attach(m_memberViews->matrix(), *m_memberViews, SideBar::MemberViews);
+    m_rowMenu->attach(m_connectivity->matrix(), *m_connectivity, SideBar::Connectivity);
+    m_rowMenu->attach(m_findings->list(), *m_findings, SideBar::Findings);
+    m_rowMenu->attach(m_events->table(), *m_events, SideBar::Events);
+    m_rowMenu->attach(m_messages->table(), *m_messages, SideBar::Messages);
+    m_failure = new FailureBanner(models.status, this);
+    m_summary = new SelectionSummary(models.nodes, this);
+    m_stack->addWidget(m_nodes);
+    m_stack->addWidget(m_memberViews);
+    m_stack->addWidget(m_connectivity);
+    m_stack->addWidget(m_findings);
+    m_stack->addWidget(m_events);
+    m_stack->addWidget(m_messages);
+    auto* column = makeColumn(this);
+    column->addWidget(m_failure);
+    column->addWidget(new NoticeBanner(models.status, this));
+    column->addWidget(m_stack, 1);
+    column->addWidget(m_summary);
+    column->addWidget(makeConsoleBar());
+    onLanguageChange(*this, [this] { retranslate(); });
+}
+
+QWidget* SessionPages::makeConsoleBar() {
+    m_consoleBar = makePanel(this, QStringLiteral("consoleBar"), "chrome");
+    setScaledHeight(*m_consoleBar, kConsoleBarHeight);
+    m_consoleButton = makeButton(m_consoleBar, QStringLiteral("openConsole"), "flat");
+    m_consoleButton->setFont(typeFont(TypeRole::Small));
+    m_consoleOpen = makeButton(m_consoleBar, QStringLiteral("openConsoleChevron"), "flat",
+                               QStringLiteral("chevron-up"));
+    m_consoleOpen->setIconSize({16, 16});
+    m_consoleOpen->setFocusPolicy(Qt::NoFocus);
+    auto* row = new QHBoxLayout(m_consoleBar);
+    row->setContentsMargins(4, 1, 4, 1);
+    row->addWidget(m_consoleButton);
+    row->addStretch(1);
+    row->addWidget(m_consoleOpen);
+    connect(m_consoleButton, &QPushButton::clicked, this, &SessionPages::consoleRequested);
+    connect(m_consoleOpen, &QPushButton::clicked, this, &SessionPages::consoleRequested);
+    return m_consoleBar;
+}
+
+void SessionPages::addView(QWidget* view) {
+    m_stack->addWidget(view);
+}
+
+void SessionPages::setView(int view) {
+    m_stack->setCurrentIndex(view);
+}
+
+int SessionPages::view() const {
+    return m_stack->currentIndex();
+}
+
+void SessionPages::focusView() {
+    const QWidget& page = *m_stack->currentWidget();
+    if (&page == m_messages) {
+        m_messages->composer().focusPayload();
+    } else if (!focusFirstVisible<MatrixView>(page) && !focusFirstVisible<QListView>(page)) {
+        focusFirstVisible<QTableView>(page);
+    }
+}
+
+QWidget* SessionPages::current() const {
+    return m_stack->currentWidget();
+}
+
+TablePage* SessionPages::table() const {
+    return dynamic_cast<TablePage*>(m_stack->currentWidget());
+}
+
+void SessionPages::setFooterHidden(bool hidden) {
+    m_footerHidden = hidden;
+    setConsoleOpen(m_consoleIsOpen);
+}
+
+void SessionPages::setConsoleOpen(bool open) {
+    m_consoleIsOpen = open;
+    m_consoleBar->setVisible(!open && !m_footerHidden);
+}
+
+void SessionPages::retranslate() {
+    m_stack->setAccessibleName(tr("Views"));
+    m_consoleButton->setText(tr("Console"));
+    m_consoleButton->setToolTip(tr("Open the console (Ctrl+`)"));
+    m_consoleButton->setAccessibleName(tr("Open the console"));
+    m_consoleOpen->setToolTip(m_consoleButton->toolTip());
+    m_consoleOpen->setAccessibleName(tr("Open the console"));
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_session_pages.cpp"

@@ -1,0 +1,210 @@
+#include "gui/pages/frame/side_bar.h"
+
+#include <QButtonGroup>
+#include <QLabel>
+#include <QPainter>
+#include <QVBoxLayout>
+
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kWideWidth = 168;
+constexpr int kCompactWidth = 48;
+constexpr int kItemHeight = 30;
+constexpr int kIconSize = 18;
+constexpr int kSectionTitleHeight = 22;
+constexpr int kMarkSize = 12;
+
+QColor badgeBackground(std::optional<Glyph> mark) {
+    return mark == Glyph::Error     ? theme().errorB
+           : mark == Glyph::Warning ? theme().warnB
+                                    : theme().selIdle;
+}
+
+}  // namespace
+
+SideBarItem::SideBarItem(const QString& objectName, const QString& iconName, QWidget* parent)
+    : QAbstractButton(parent), m_iconName(iconName) {
+    setObjectName(objectName);
+    setCheckable(true);
+    setAutoExclusive(true);
+    setFocusPolicy(Qt::TabFocus);
+    setAttribute(Qt::WA_Hover);
+    setScaledHeight(*this, kItemHeight);
+}
+
+void SideBarItem::setBadge(int count, std::optional<Glyph> mark) {
+    m_badge = count;
+    m_mark = mark;
+    update();
+}
+
+void SideBarItem::setCompact(bool compact) {
+    m_compact = compact;
+    updateGeometry();
+    update();
+}
+
+QSize SideBarItem::sizeHint() const {
+    return {m_compact ? kCompactWidth : scaled(kWideWidth), scaled(kItemHeight)};
+}
+
+void SideBarItem::paintEvent(QPaintEvent*) {
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    const QRect box = rect().adjusted(8, 0, -8, 0);
+    painter.setPen(hasFocus() ? QPen(theme().focus, 2) : QPen(Qt::NoPen));
+    painter.setBrush(isChecked() ? theme().sel : (underMouse() ? theme().selIdle : theme().window));
+    painter.drawRoundedRect(QRectF(box).adjusted(1, 1, -1, -1), 6, 6);
+    if (isChecked()) {
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(theme().accent);
+        painter.drawRoundedRect(QRectF(0, 8, 3, height() - 16), 1.5, 1.5);
+    }
+    const QColor foreground = isChecked() ? theme().selText : theme().text2;
+    const int left = m_compact ? box.center().x() - kIconSize / 2 + 1 : box.left() + 8;
+    painter.drawPixmap(left, (height() - kIconSize) / 2,
+                       iconPixmap(m_iconName, foreground, kIconSize, devicePixelRatioF()));
+    if (!m_compact) {
+        painter.setPen(foreground);
+        painter.setFont(typeFont(isChecked() ? TypeRole::Heading : TypeRole::Body));
+        painter.drawText(box.adjusted(35, 0, -8, 0), Qt::AlignVCenter | Qt::AlignLeft, text());
+    }
+    if (m_badge > 0) {
+        paintBadge(painter, box);
+    }
+}
+
+void SideBarItem::paintBadge(QPainter& painter, const QRect& box) const {
+    painter.setPen(Qt::NoPen);
+    if (m_compact && m_mark) {
+        paintGlyph(painter, QRectF(box.right() - 11, box.top() + 1, kMarkSize, kMarkSize), *m_mark);
+        return;
+    }
+    if (m_compact) {
+        painter.setBrush(theme().accent);
+        painter.drawEllipse(QPointF(box.right() - 5, box.top() + 7), 3.5, 3.5);
+        return;
+    }
+    const QFont font = typeFont(TypeRole::TinyStrong);
+    const QString number = m_badge > 999 ? QStringLiteral("999+") : QString::number(m_badge);
+    const int mark = m_mark ? kMarkSize + 2 : 0;
+    const int width = qMax(18, QFontMetrics(font).horizontalAdvance(number) + 10) + mark;
+    const QRect pill(box.right() - width - 7, box.center().y() - 7, width, 16);
+    painter.setBrush(isChecked() ? theme().surface : badgeBackground(m_mark));
+    painter.drawRoundedRect(pill, 8, 8);
+    if (m_mark) {
+        paintGlyph(painter, QRectF(pill.left() + 3, pill.top() + 2, kMarkSize, kMarkSize), *m_mark);
+    }
+    painter.setPen(theme().text2);
+    painter.setFont(font);
+    painter.drawText(pill.adjusted(mark, 0, 0, 0), Qt::AlignCenter, number);
+}
+
+SideBar::SideBar(QWidget* parent) : QFrame(parent) {
+    setObjectName(QStringLiteral("viewRail"));
+    setProperty("panel", QStringLiteral("rail"));
+    m_clusterTitle =
+        makeLabel(this, QStringLiteral("railWatch"), TypeRole::TinyStrong, "secondary");
+    m_activityTitle =
+        makeLabel(this, QStringLiteral("railWire"), TypeRole::TinyStrong, "secondary");
+    m_learnTitle = makeLabel(this, QStringLiteral("railLearn"), TypeRole::TinyStrong, "secondary");
+    // Margins of a hidden label do not survive a change of the style sheet.
+    for (QLabel* title : {m_clusterTitle, m_activityTitle, m_learnTitle}) {
+        title->setIndent(16);
+        title->setMinimumHeight(scaled(kSectionTitleHeight));
+        title->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    }
+    m_items << new SideBarItem(QStringLiteral("railNodes"), QStringLiteral("nodes"), this)
+            << new SideBarItem(QStringLiteral("railBeliefs"), QStringLiteral("beliefs"), this)
+            << new SideBarItem(QStringLiteral("railLinks"), QStringLiteral("links"), this)
+            << new SideBarItem(QStringLiteral("railFindings"), QStringLiteral("findings"), this)
+            << new SideBarItem(QStringLiteral("railEvents"), QStringLiteral("events"), this)
+            << new SideBarItem(QStringLiteral("railMessages"), QStringLiteral("messages"), this)
+            << new SideBarItem(QStringLiteral("railLab"), QStringLiteral("lab"), this);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 8, 0, 8);
+    column->setSpacing(1);
+    column->addWidget(m_clusterTitle);
+    for (const View view : {Nodes, MemberViews, Connectivity, Findings}) {
+        column->addWidget(m_items[view]);
+    }
+    column->addSpacing(8);
+    column->addWidget(m_activityTitle);
+    column->addWidget(m_items[Events]);
+    column->addWidget(m_items[Messages]);
+    column->addSpacing(8);
+    column->addWidget(m_learnTitle);
+    column->addWidget(m_items[Lab]);
+    column->addStretch(1);
+    connect(&Zoom::instance(), &Zoom::changed, this, [this] { setCompact(m_compact); });
+    for (int i = 0; i < m_items.size(); ++i) {
+        connect(m_items[i], &QAbstractButton::clicked, this, [this, i] { Q_EMIT viewSelected(i); });
+    }
+    setView(Nodes);
+    setCompact(false);
+    setLab(false);
+    onLanguageChange(*this, [this] { retranslate(); });
+}
+
+void SideBar::setLab(bool lab) {
+    m_lab = lab;
+    for (int view = 0; view < ViewCount; ++view) {
+        m_items[view]->setVisible(isAvailable(view));
+    }
+    setCompact(m_compact);
+}
+
+bool SideBar::isAvailable(int view) const {
+    return view == Lab ? m_lab : !m_lab || (view != Connectivity && view != Findings);
+}
+
+void SideBar::setView(int view) {
+    m_items.at(view)->setChecked(true);
+}
+
+int SideBar::view() const {
+    for (int i = 0; i < m_items.size(); ++i) {
+        if (m_items[i]->isChecked()) {
+            return i;
+        }
+    }
+    return Nodes;
+}
+
+void SideBar::setBadge(int view, int count, std::optional<Glyph> mark) {
+    m_items.at(view)->setBadge(count, mark);
+}
+
+void SideBar::setCompact(bool compact) {
+    m_compact = compact;
+    setFixedWidth(compact ? kCompactWidth : scaled(kWideWidth));
+    m_clusterTitle->setVisible(!compact);
+    m_activityTitle->setVisible(!compact);
+    m_learnTitle->setVisible(!compact && m_lab);
+    for (SideBarItem* item : std::as_const(m_items)) {
+        item->setCompact(compact);
+    }
+}
+
+void SideBar::retranslate() {
+    setAccessibleName(tr("Views"));
+    m_clusterTitle->setText(tr("Watch"));
+    m_activityTitle->setText(tr("Wire"));
+    m_learnTitle->setText(tr("Learn"));
+    const QStringList names{tr("Nodes"),  tr("Beliefs"),  tr("Links"), tr("Findings"),
+                            tr("Events"), tr("Messages"), tr("Lab")};
+    for (int i = 0; i < m_items.size(); ++i) {
+        m_items[i]->setText(names[i]);
+        m_items[i]->setAccessibleName(names[i]);
+        m_items[i]->setToolTip(QStringLiteral("%1 (Ctrl+%2)").arg(names[i]).arg(i + 1));
+    }
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_side_bar.cpp"

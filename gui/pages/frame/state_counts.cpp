@@ -1,0 +1,115 @@
+#include "gui/pages/frame/state_counts.h"
+
+#include <QPainter>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/nodes/node_table_model.h"
+#include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kCountGlyphSize = 14;
+constexpr int kGap = 6;
+constexpr int kItemSpacing = 12;
+
+}  // namespace
+
+StateCounts::StateCounts(const NodeTableModel& model, QWidget* parent)
+    : QWidget(parent), m_model(model) {
+    setObjectName(QStringLiteral("stateCounts"));
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
+    connect(&model, &NodeTableModel::countsChanged, this, &StateCounts::refresh);
+    connect(&model, &QAbstractItemModel::modelReset, this, &StateCounts::refresh);
+    onLanguageChange(*this, [this] { refresh(); });
+}
+
+void StateCounts::setCompact(bool compact) {
+    m_compact = compact;
+    refresh();
+}
+
+std::vector<MemberState> StateCounts::visibleStates() const {
+    std::vector<MemberState> states(kMemberStates.begin(), kMemberStates.end());
+    std::erase_if(states, [this](MemberState state) {
+        const bool rare = state == MemberState::Disputed || state == MemberState::Unknown;
+        return rare && m_model.countByState(state) == 0;
+    });
+    return states;
+}
+
+QString StateCounts::staleSinceText() const {
+    const auto lostSince = m_model.connectionLostSince();
+    return lostSince ? tr("as of %1").arg(TextFormat::shortTime(*lostSince)) : QString();
+}
+
+QString StateCounts::summaryText() const {
+    QStringList parts;
+    for (const MemberState state : visibleStates()) {
+        parts << QStringLiteral("%1 %2")
+                     .arg(m_model.countByState(state))
+                     .arg(TextFormat::stateLabel(state));
+    }
+    if (const QString when = staleSinceText(); !when.isEmpty()) {
+        parts << when;
+    }
+    return TextFormat::list(parts);
+}
+
+QSize StateCounts::sizeHint() const {
+    const QFontMetrics strong(typeFont(TypeRole::Heading));
+    const QFontMetrics body(typeFont(TypeRole::Body));
+    int width = kGap;
+    for (const MemberState state : visibleStates()) {
+        width += kCountGlyphSize + kGap +
+                 strong.horizontalAdvance(QString::number(m_model.countByState(state)));
+        width += m_compact ? 0 : 4 + body.horizontalAdvance(TextFormat::stateLabel(state));
+        width += kItemSpacing;
+    }
+    return {width + body.horizontalAdvance(staleSinceText()), 28};
+}
+
+void StateCounts::paintEvent(QPaintEvent*) {
+    QPainter painter(this);
+    const QFont strong = typeFont(TypeRole::Heading);
+    const QFont body = typeFont(TypeRole::Body);
+    const QString when = staleSinceText();
+    const bool stale = !when.isEmpty();
+    int left = 0;
+    const auto draw = [&](const QString& text, const QFont& font, const QColor& color) {
+        painter.setFont(font);
+        painter.setPen(color);
+        const int width = QFontMetrics(font).horizontalAdvance(text);
+        painter.drawText(QRect(left, 0, width, height()), Qt::AlignVCenter, text);
+        left += width;
+    };
+    for (const MemberState state : visibleStates()) {
+        const int count = m_model.countByState(state);
+        paintGlyph(
+            painter,
+            QRectF(left, (height() - kCountGlyphSize) / 2.0, kCountGlyphSize, kCountGlyphSize),
+            glyphOf(state), stale);
+        left += kCountGlyphSize + kGap;
+        draw(QString::number(count), strong, count > 0 && !stale ? theme().text : theme().text3);
+        if (!m_compact) {
+            left += 4;
+            draw(TextFormat::stateLabel(state), body, stale ? theme().text3 : theme().text2);
+        }
+        left += kItemSpacing;
+    }
+    draw(when, body, theme().text2);
+}
+
+void StateCounts::refresh() {
+    setAccessibleName(summaryText());
+    setToolTip(summaryText());
+    updateGeometry();
+    update();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_state_counts.cpp"

@@ -1,0 +1,180 @@
+#include "gui/pages/frame/status_line.h"
+
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QLocale>
+#include <QTimer>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/nodes/node_table_model.h"
+#include "gui/models/status/session_status.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kStatusHeight = 23;
+constexpr int kMessageTimeoutMs = 10'000;
+
+using Phase = SessionStatus::Phase;
+
+QFrame* makeDivider(QWidget* parent) {
+    QFrame* line = makeHairline(parent);
+    line->setFixedSize(1, 14);
+    return line;
+}
+
+}  // namespace
+
+StatusLine::StatusLine(const SessionStatus& status, const NodeTableModel& nodes, QWidget* parent)
+    : QWidget(parent), m_status(status), m_nodes(nodes) {
+    setObjectName(QStringLiteral("statusLine"));
+    setScaledHeight(*this, kStatusHeight);
+    const auto label = [this](const char* name) {
+        return makeLabel(this, QLatin1String(name), TypeRole::Small, "secondary");
+    };
+    m_connection = label("statusWho");
+    m_count = label("statusCount");
+    m_traffic = label("statusFlow");
+    m_lost = label("statusLost");
+    m_cluster = label("statusCluster");
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(12, 0, 12, 0);
+    row->setSpacing(12);
+    row->addWidget(m_connection);
+    for (QLabel* item : {m_count, m_traffic, m_lost}) {
+        row->addWidget(makeDivider(this));
+        row->addWidget(item);
+    }
+    row->addStretch(1);
+    row->addWidget(m_cluster);
+    connect(&status, &SessionStatus::changed, this, &StatusLine::refresh);
+    connect(&nodes, &NodeTableModel::countsChanged, this, &StatusLine::refresh);
+    onLanguageChange(*this, [this] { refresh(); });
+}
+
+void StatusLine::setProgress(const QString& text) {
+    m_progress = text;
+    refresh();
+}
+
+void StatusLine::showTemporaryMessage(const QString& message) {
+    setProgress(message);
+    QTimer::singleShot(kMessageTimeoutMs, this, [this, message] {
+        if (m_progress == message) {
+            setProgress({});
+        }
+    });
+}
+
+QString StatusLine::connectionText() const {
+    if (!m_progress.isEmpty()) {
+        return m_progress;
+    }
+    if (m_status.lab() == LabKind::Simulation && m_status.phase() == Phase::Joined) {
+        return m_status.nodeName().isEmpty()
+                   ? tr("simulation, seen by everybody")
+                   : tr("simulation, seen by %1").arg(m_status.nodeName());
+    }
+    switch (m_status.phase()) {
+        case Phase::Offline:
+            return tr("Not connected");
+        case Phase::Ended:
+            return tr("Disconnected");
+        case Phase::Observing:
+            return m_status.connectionLostSince() > 0
+                       ? tr("no member answers")
+                       : tr("reading from %n member(s)", nullptr, m_status.observerCount());
+        case Phase::Starting:
+            if (m_status.isObserving()) {
+                return tr("asking for a first answer");
+            }
+            return tr("joining as %1").arg(m_status.nodeName());
+        case Phase::Leaving:
+            return tr("leaving");
+        case Phase::Joined:
+            break;
+    }
+    if (m_status.nodeName().isEmpty()) {
+        return tr("seen by everybody");
+    }
+    return m_status.isMember() ? tr("member %1 at %2").arg(m_status.nodeName(), m_status.address())
+                               : nonMemberText();
+}
+
+/// What our node is while it runs and is no member.
+QString StatusLine::nonMemberText() const {
+    switch (m_status.connectionState().kind) {
+        case events::ConnectionState::Kind::Refused:
+            return tr("not a member");
+        case events::ConnectionState::Kind::Offline:
+            return tr("no network");
+        case events::ConnectionState::Kind::Leaving:
+            return tr("leaving");
+        case events::ConnectionState::Kind::Left:
+            return tr("Disconnected");
+        default:
+            return tr("joining as %1").arg(m_status.nodeName());
+    }
+}
+
+QString StatusLine::clusterText() const {
+    if (m_status.lab() == LabKind::Simulation) {
+        return tr("deterministic: same seed, same run");
+    }
+    if (m_status.phase() == SessionStatus::Phase::Joined &&
+        m_status.connectionState().kind == events::ConnectionState::Kind::Connecting) {
+        return tr("no member has answered yet");
+    }
+    QStringList parts;
+    if (m_status.app() == QLatin1String("serf")) {
+        parts << tr("Serf dialect");
+    } else if (m_status.app() == QLatin1String("alertmanager")) {
+        parts << tr("Alertmanager’s state");
+    } else if (m_status.app() == QLatin1String("dskit")) {
+        parts << tr("dskit, as in Loki and Mimir");
+    } else if (m_status.app() != QLatin1String("auto")) {
+        parts << tr("plain memberlist");
+    }
+    parts << (m_status.label().isEmpty() ? tr("no label") : tr("label “%1”").arg(m_status.label()));
+    parts << (m_status.encrypted() ? tr("encrypted") : tr("not encrypted"));
+    return parts.join(tr(", "));
+}
+
+QString StatusLine::trafficText() const {
+    const SessionStatus::TrafficRate flow = m_status.trafficRate();
+    if (m_status.isObserving()) {
+        return tr("in %1/s, out %2/s")
+            .arg(TextFormat::size(qRound64(flow.in)), TextFormat::size(qRound64(flow.out)));
+    }
+    const QLocale locale;
+    return tr("in %1, out %2 packets/s")
+        .arg(locale.toString(qRound(flow.in)), locale.toString(qRound(flow.out)));
+}
+
+void StatusLine::refresh() {
+    const bool known = m_status.phase() != Phase::Offline;
+    const QLocale locale;
+    m_connection->setText(connectionText());
+    m_count->setText(tr("%n node(s)", nullptr, m_nodes.totalCount()));
+    m_traffic->setText(trafficText());
+    m_lost->setText(tr("dropped %1, rejected %2")
+                        .arg(locale.toString(qulonglong(m_status.dropped())),
+                             locale.toString(qulonglong(m_status.rejected()))));
+    m_lost->setToolTip(tr("Reports lost on the way to the screen, and packets we did not accept"));
+    m_cluster->setText(clusterText());
+    for (QLabel* label : {m_count, m_traffic, m_lost, m_cluster}) {
+        label->setVisible(known);
+        label->setAccessibleName(label->text());
+    }
+    m_connection->setAccessibleName(m_connection->text());
+    for (auto* line : findChildren<QFrame*>(QStringLiteral("hairline"))) {
+        line->setVisible(known);
+    }
+    setAccessibleName(tr("Status"));
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_status_line.cpp"

@@ -1,0 +1,233 @@
+#include "gui/pages/member_views/cell_details_panel.h"
+
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPainter>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QVBoxLayout>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/member_views/member_views_text.h"
+#include "gui/pages/member_views/member_views_matrix.h"
+#include "gui/widgets/property_grid.h"
+#include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kDetailsPanelWidth = 292;
+constexpr int kPanelTitleHeight = 32;
+
+/// The marks of the matrix that are no state.
+class LegendMark final : public QWidget {
+public:
+    enum Kind { Dot, Self, Box, Absent, Missing, Changed };
+    LegendMark(Kind kind, QWidget* parent) : QWidget(parent), m_kind(kind) {
+        setObjectName(QStringLiteral("keyMark"));
+        setFixedSize(14, 14);
+    }
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        QPainter painter(this);
+        painter.setRenderHint(QPainter::Antialiasing);
+        const QPointF center(7, 7);
+        if (m_kind == Box) {
+            painter.setPen(QPen(theme().text, 2));
+            painter.drawRoundedRect(QRectF(1, 1, 12, 12), 3, 3);
+        } else if (m_kind == Missing) {
+            painter.setFont(typeFont(TypeRole::Tiny));
+            painter.setPen(theme().text2);
+            painter.drawText(rect(), Qt::AlignCenter, QStringLiteral("?"));
+        } else if (m_kind == Changed) {
+            painter.fillRect(QRect(5, 5, 4, 4), theme().accent);
+        } else if (m_kind == Absent) {
+            painter.setPen(theme().text3);
+            painter.drawLine(QPointF(4, 7), QPointF(10, 7));
+        } else {
+            if (m_kind == Self) {
+                painter.setPen(QPen(theme().aliveO, 1.2));
+                painter.drawEllipse(center, 5.5, 5.5);
+            }
+            painter.setPen(Qt::NoPen);
+            painter.setBrush(theme().aliveF);
+            painter.drawEllipse(center, 2.6, 2.6);
+        }
+    }
+
+private:
+    Kind m_kind;
+};
+
+}  // namespace
+
+CellDetailsPanel::CellDetailsPanel(QWidget* parent) : QFrame(parent) {
+    setObjectName(QStringLiteral("beliefPanel"));
+    setProperty("panel", QStringLiteral("side"));
+    setFixedWidth(kDetailsPanelWidth);
+    auto* bar = makePanel(this, QStringLiteral("beliefPanelBar"), "dockTitle");
+    setScaledHeight(*bar, kPanelTitleHeight);
+    m_title = makeLabel(bar, QStringLiteral("beliefPanelTitle"), TypeRole::Heading);
+    auto* barRow = new QHBoxLayout(bar);
+    barRow->setContentsMargins(12, 0, 12, 0);
+    barRow->addWidget(m_title);
+    auto* body = new QWidget;
+    body->setObjectName(QStringLiteral("beliefPanelBody"));
+    m_hint = makeLabel(body, QStringLiteral("beliefHint"), TypeRole::Body, "secondary");
+    m_hint->setWordWrap(true);
+    auto* column = new QVBoxLayout(body);
+    column->setContentsMargins(12, 14, 12, 12);
+    column->setSpacing(14);
+    column->addWidget(m_hint);
+    m_cell = makeCell();
+    column->addWidget(m_cell);
+    column->addWidget(makeHairline(body));
+    column->addWidget(makeLegend());
+    column->addStretch(1);
+    QScrollArea* scroll = makeScrollArea(this, QStringLiteral("beliefPanelScroll"), body);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(1, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(bar);
+    layout->addWidget(scroll, 1);
+    onLanguageChange(*this, [this] { retranslate(); });
+}
+
+QWidget* CellDetailsPanel::makeCell() {
+    auto* cell = new QWidget(this);
+    cell->setObjectName(QStringLiteral("beliefCell"));
+    m_pair = makeLabel(cell, QStringLiteral("beliefPair"), TypeRole::Title);
+    m_pair->setWordWrap(true);
+    m_pair->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_glyph = new GlyphLabel(Glyph::Unknown, 14, cell);
+    m_state = makeLabel(cell, QStringLiteral("beliefWord"));
+    m_grid = new PropertyGrid(cell, QStringLiteral("beliefFacts"),
+                              {QStringLiteral("beliefSince"), QStringLiteral("beliefAnswered"),
+                               QStringLiteral("beliefItself"), QStringLiteral("beliefFirst"),
+                               QStringLiteral("beliefAccusers"), QStringLiteral("beliefAgree"),
+                               QStringLiteral("beliefPartial")});
+    m_banner = new QFrame(cell);
+    m_banner->setObjectName(QStringLiteral("beliefBanner"));
+    m_banner->setProperty("banner", QStringLiteral("info"));
+    m_explanation = makeLabel(m_banner, QStringLiteral("beliefMeaning"));
+    m_explanation->setWordWrap(true);
+    auto* inside = new QVBoxLayout(m_banner);
+    inside->setContentsMargins(10, 8, 10, 8);
+    inside->addWidget(m_explanation);
+    m_showNode =
+        makeButton(cell, QStringLiteral("beliefShowNode"), nullptr, QStringLiteral("nodes"));
+    connect(m_showNode, &QPushButton::clicked, this, [this] {
+        if (m_facts) {
+            // A copy: showing the member may fill this panel anew.
+            Q_EMIT nodeRequested(QString(m_facts->node));
+        }
+    });
+    auto* line = new QHBoxLayout;
+    line->setSpacing(8);
+    line->addWidget(m_glyph);
+    line->addWidget(m_state, 1);
+    auto* column = new QVBoxLayout(cell);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(10);
+    column->addWidget(m_pair);
+    column->addLayout(line);
+    column->addWidget(m_grid);
+    column->addWidget(m_banner);
+    column->addWidget(m_showNode, 0, Qt::AlignLeft);
+    return cell;
+}
+
+QWidget* CellDetailsPanel::makeLegend() {
+    auto* legend = new QWidget(this);
+    legend->setObjectName(QStringLiteral("beliefKey"));
+    m_legendTitle = makeLabel(legend, QStringLiteral("beliefKeyTitle"), TypeRole::Heading);
+    auto* column = new QVBoxLayout(legend);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(6);
+    column->addWidget(m_legendTitle);
+    const QList<QWidget*> marks{
+        new LegendMark(LegendMark::Dot, legend),     new GlyphLabel(Glyph::Suspect, 14, legend),
+        new GlyphLabel(Glyph::Dead, 14, legend),     new GlyphLabel(Glyph::Left, 14, legend),
+        new LegendMark(LegendMark::Self, legend),    new LegendMark(LegendMark::Absent, legend),
+        new LegendMark(LegendMark::Missing, legend), new LegendMark(LegendMark::Changed, legend),
+        new LegendMark(LegendMark::Box, legend)};
+    for (QWidget* mark : marks) {
+        m_legendLabels << makeLabel(legend, QStringLiteral("beliefKeyWord"));
+        m_legendLabels.last()->setWordWrap(true);
+        auto* row = new QHBoxLayout;
+        row->setSpacing(12);
+        row->addWidget(mark);
+        row->addWidget(m_legendLabels.last(), 1);
+        column->addLayout(row);
+    }
+    return legend;
+}
+
+void CellDetailsPanel::setFacts(const std::optional<ViewCellDetails>& facts, qint64 now) {
+    m_facts = facts;
+    m_now = now;
+    showFacts();
+}
+
+void CellDetailsPanel::showFacts() {
+    m_hint->setVisible(!m_facts);
+    m_cell->setVisible(m_facts.has_value());
+    if (!m_facts) {
+        return;
+    }
+    const ViewCellDetails& facts = *m_facts;
+    const auto ago = [this](qint64 at) {
+        return tr("%1, %2 ago").arg(TextFormat::timeOfDay(at), TextFormat::duration(m_now - at));
+    };
+    m_pair->setText(facts.isSelf ? tr("%1 about itself").arg(facts.observer)
+                                 : tr("%1 about %2").arg(facts.observer, facts.node));
+    m_glyph->setGlyph(facts.cell.listed ? glyphOf(toMemberState(facts.cell.state))
+                                        : Glyph::Unknown);
+    m_state->setText(MemberViewsText::describeCell(facts.cell));
+    m_grid->setRow(Since, tr("Since"),
+                   !facts.cell.listed ? QString()
+                   : facts.cell.sinceIsUpperBound
+                       ? TextFormat::startTime(facts.since, /*isBound=*/true)
+                       : ago(facts.since));
+    m_grid->setRow(LastResponse, tr("Answered"), ago(facts.answeredAt));
+    m_grid->setRow(SelfReported, tr("Itself says"),
+                   facts.selfReported && !facts.isSelf
+                       ? MemberViewsText::describeCell(*facts.selfReported)
+                       : QString());
+    m_grid->setRow(FirstReported, tr("Noticed first"), MemberViewsText::describeFirstReport(facts));
+    m_grid->setRow(SuspectedBy, tr("Accused by"), TextFormat::list(facts.suspectedBy));
+    m_grid->setRow(Agree, tr("Agree"), tr("%1 of %2").arg(facts.agreeing).arg(facts.observers));
+    m_grid->setRow(Partial, tr("Partial"), facts.partialReason);
+    m_explanation->setText(MemberViewsText::explainCell(facts));
+    m_banner->setVisible(!m_explanation->text().isEmpty());
+}
+
+void CellDetailsPanel::retranslate() {
+    setAccessibleName(tr("The chosen belief"));
+    m_title->setText(tr("Cell"));
+    m_hint->setText(tr("Choose a cell to read who believes what of whom."));
+    m_showNode->setText(tr("Show the node"));
+    m_showNode->setAccessibleName(tr("Show the observed node among the nodes"));
+    m_legendTitle->setText(tr("Key"));
+    const QStringList labels{tr("alive, quiet on purpose"),
+                             MemberViewsText::stateLabel(poller::ReportedState::Suspect),
+                             MemberViewsText::stateLabel(poller::ReportedState::Dead),
+                             MemberViewsText::stateLabel(poller::ReportedState::Left),
+                             tr("the observer itself"),
+                             tr("not listed"),
+                             tr("missing from a partial answer (*)"),
+                             tr("changed since the answer before"),
+                             tr("island: observers that agree")};
+    for (int i = 0; i < m_legendLabels.size(); ++i) {
+        m_legendLabels[i]->setText(labels[i]);
+    }
+    showFacts();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_cell_details_panel.cpp"

@@ -1,0 +1,51 @@
+#pragma once
+
+#include <QFrame>
+#include <optional>
+
+#include "gui/models/member_views/member_views_model.h"
+
+class QLabel;
+class QPushButton;
+
+namespace swimscope::gui {
+
+class PropertyGrid;
+class GlyphLabel;
+
+/// The chosen cell in words, and the key to the matrix.
+class CellDetailsPanel final : public QFrame {
+    Q_OBJECT
+
+public:
+    explicit CellDetailsPanel(QWidget* parent = nullptr);
+    void setFacts(const std::optional<ViewCellDetails>& facts, qint64 now);
+
+Q_SIGNALS:
+    void nodeRequested(const QString& name);
+
+private:
+    enum Fact { Since, LastResponse, SelfReported, FirstReported, SuspectedBy, Agree, Partial };
+
+    QWidget* makeCell();
+    QWidget* makeLegend();
+    void showFacts();
+    void retranslate();
+
+    std::optional<ViewCellDetails> m_facts;
+    qint64 m_now = 0;
+    QLabel* m_title;
+    QLabel* m_hint;
+    QWidget* m_cell;
+    QLabel* m_pair;
+    GlyphLabel* m_glyph;
+    QLabel* m_state;
+    PropertyGrid* m_grid;
+    QFrame* m_banner;
+    QLabel* m_explanation;
+    QPushButton* m_showNode;
+    QLabel* m_legendTitle;
+    QList<QLabel*> m_legendLabels;
+};
+
+}  // namespace swimscope::gui

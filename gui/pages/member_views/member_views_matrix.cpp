@@ -1,0 +1,249 @@
+#include "gui/pages/member_views/member_views_matrix.h"
+
+#include <QPainter>
+#include <algorithm>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/member_views/member_views_text.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/style/zoom.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr double kCellGlyphSize = 12;
+
+/// Cells from this width on, at the design's size, name the incarnation beside the mark.
+constexpr int kWideCellWidth = 44;
+constexpr int kMarkShift = 11;
+constexpr int kGroupTitleHeight = 22;
+constexpr double kPastColumnOpacity = 0.45;
+
+/// Agreement is quiet: alive has no ground of its own.
+QColor stateTint(poller::ReportedState reported) {
+    return reported == poller::ReportedState::Alive ? QColor()
+                                                    : stateColors(toMemberState(reported)).tint;
+}
+
+QString incarnationText(std::uint32_t incarnation) {
+    return incarnation > 999 ? QStringLiteral("999+") : QString::number(incarnation);
+}
+
+void fillTint(QPainter& painter, const QRect& cell, const QColor& tint) {
+    if (tint.isValid()) {
+        painter.fillRect(cell.adjusted(1, 1, -1, -1), tint);
+    }
+}
+
+}  // namespace
+
+MemberViewsMatrix::MemberViewsMatrix(const MemberViewsModel& model, QWidget* parent)
+    : MatrixView(parent), m_model(model) {
+    setObjectName(QStringLiteral("beliefsMatrix"));
+    connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this,
+            [this] { m_markCache.clear(); });
+    connect(this, &MatrixView::cellSelected, this, [this](int row, int column) {
+        m_row = m_model.rowName(row);
+        m_column = m_model.columnName(column);
+    });
+}
+
+void MemberViewsMatrix::setMode(Mode mode) {
+    m_mode = mode;
+    viewport()->update();
+}
+
+void MemberViewsMatrix::tick(qint64 now) {
+    m_now = now;
+    viewport()->update();
+}
+
+void MemberViewsMatrix::syncWithModel() {
+    std::vector<int> rowBreaks;
+    std::vector<int> columnBreaks;
+    for (const PartitionBlock& group : m_model.groups()) {
+        if (group.rows > 0) {
+            // Also before the first row: an island's title stands in its gap.
+            rowBreaks.push_back(group.firstRow);
+            rowBreaks.push_back(group.firstRow + group.rows);
+        }
+        if (group.columns > 0) {
+            columnBreaks.push_back(group.firstColumn);
+            columnBreaks.push_back(group.firstColumn + group.columns);
+        }
+    }
+    rowBreaks.push_back(m_model.disagreeingRows());
+    const bool titled = !m_model.groups().empty();
+    const auto normalize = [](std::vector<int>& breaks, int minimum, int count) {
+        std::sort(breaks.begin(), breaks.end());
+        breaks.erase(std::unique(breaks.begin(), breaks.end()), breaks.end());
+        std::erase_if(breaks, [minimum, count](int at) { return at < minimum || at >= count; });
+    };
+    normalize(rowBreaks, titled ? 0 : 1, rows());
+    normalize(columnBreaks, 1, columns());
+    setBreaks(std::move(rowBreaks), std::move(columnBreaks),
+              titled ? scaled(kGroupTitleHeight) : 0);
+    rebuild();
+    if (!m_row.isEmpty()) {
+        setSelected(m_model.rowOf(m_row), m_model.columnOf(m_column));
+    }
+}
+
+QString MemberViewsMatrix::cellText(int row, int column) const {
+    QString text = tr("%1 about %2: %3")
+                       .arg(m_model.columnName(column), m_model.rowName(row),
+                            MemberViewsText::describeCell(m_model.cell(row, column)));
+    if (m_model.hasChanged(row, column)) {
+        text += QLatin1Char('\n') + tr("changed between its last two answers");
+    }
+    if (const QString reason = m_model.partialReason(column); !reason.isEmpty()) {
+        text += QLatin1Char('\n') + tr("partial answer: %1").arg(reason);
+    }
+    return text;
+}
+
+const QPixmap& MemberViewsMatrix::cachedMark(poller::ReportedState reported, bool self) {
+    QPixmap& pixmap = m_markCache[{static_cast<int>(reported), self}];
+    const QSize size = cellSize();
+    if (pixmap.deviceIndependentSize().toSize() == size) {
+        return pixmap;
+    }
+    pixmap = QPixmap(size * devicePixelRatioF());
+    pixmap.setDevicePixelRatio(devicePixelRatioF());
+    pixmap.fill(Qt::transparent);
+    QPainter painter(&pixmap);
+    painter.setRenderHint(QPainter::Antialiasing);
+    const QPointF center(size.width() / 2.0, size.height() / 2.0);
+    if (reported == poller::ReportedState::Alive) {
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(theme().aliveF);
+        painter.drawEllipse(center, 2.6, 2.6);
+    } else {
+        const double edge = kCellGlyphSize * size.height() / 19;
+        paintGlyph(painter, QRectF(center.x() - edge / 2, center.y() - edge / 2, edge, edge),
+                   glyphOf(toMemberState(reported)));
+    }
+    if (self) {
+        painter.setPen(
+            QPen(reported == poller::ReportedState::Alive ? theme().aliveO : theme().text, 1.2));
+        painter.setBrush(Qt::NoBrush);
+        painter.drawEllipse(center, size.height() * 0.29, size.height() * 0.29);
+    }
+    return pixmap;
+}
+
+void MemberViewsMatrix::paintState(QPainter& painter, const QRect& cell,
+                                   const poller::ViewRow& reported, bool self, bool changed) {
+    fillTint(painter, cell, stateTint(reported.state));
+    if (cell.width() < scaled(kWideCellWidth)) {
+        painter.drawPixmap(cell.topLeft(), cachedMark(reported.state, self));
+    } else {
+        const int shift = scaled(kMarkShift);
+        painter.drawPixmap(cell.topLeft() - QPoint(shift, 0), cachedMark(reported.state, self));
+        painter.setFont(typeFont(TypeRole::Small));
+        painter.setPen(stateColors(toMemberState(reported.state)).text);
+        painter.drawText(cell.adjusted(cell.width() / 2 + scaled(4), 0, 0, 0),
+                         Qt::AlignLeft | Qt::AlignVCenter, incarnationText(reported.incarnation));
+    }
+    if (changed) {
+        painter.fillRect(QRect(cell.right() - 4, cell.top() + 2, 3, 3), theme().accent);
+    }
+}
+
+void MemberViewsMatrix::paintMetadata(QPainter& painter, const QRect& cell, bool differs) {
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    const QRectF box(QPointF(cell.center()) - QPointF(4.5, 4.5), QSizeF(10, 10));
+    if (differs) {
+        fillTint(painter, cell, theme().confB);
+        painter.setPen(QPen(theme().confO, 1.2));
+        painter.setBrush(Qt::NoBrush);
+        painter.drawEllipse(box);
+        painter.setBrush(theme().confF);
+        painter.drawPie(box, 90 * 16, 180 * 16);
+    } else {
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(theme().text3);
+        painter.drawEllipse(box.center(), 1.8, 1.8);
+    }
+    painter.restore();
+}
+
+void MemberViewsMatrix::paintCell(QPainter& painter, const QRect& cell, int row, int column) {
+    painter.setOpacity(m_model.isStale(column) ? kPastColumnOpacity : 1);
+    paintEntry(painter, cell, row, column);
+    painter.setOpacity(1);
+}
+
+void MemberViewsMatrix::paintEntry(QPainter& painter, const QRect& cell, int row, int column) {
+    const poller::ViewRow* reported = m_model.entry(row, column);
+    if (reported == nullptr) {
+        painter.setPen(theme().text3);
+        if (m_model.isPartial(column)) {
+            // What a partial answer does not name may only be missing from it.
+            painter.setFont(typeFont(TypeRole::Tiny));
+            return painter.drawText(cell, Qt::AlignCenter, QStringLiteral("?"));
+        }
+        painter.drawLine(cell.center() - QPoint(3, 0), cell.center() + QPoint(3, 0));
+        return;
+    }
+    if (m_mode == Metadata) {
+        return paintMetadata(painter, cell, m_model.cell(row, column).hasMinorityMeta);
+    }
+    if (m_mode == Incarnation) {
+        fillTint(painter, cell, stateTint(reported->state));
+        painter.setFont(typeFont(TypeRole::Tiny));
+        painter.setPen(reported->state == poller::ReportedState::Alive ? theme().text2
+                                                                       : theme().text);
+        painter.drawText(cell, Qt::AlignCenter, incarnationText(reported->incarnation));
+        return;
+    }
+    paintState(painter, cell, *reported, m_model.isSelf(row, column),
+               m_model.hasChanged(row, column));
+}
+
+QString MemberViewsMatrix::rowNote(int row) const {
+    const diagnosis::MemberStatus& member = m_model.member(row);
+    return tr("%1 %2/%3", "verdict, observers that agree, of all")
+        .arg(TextFormat::stateLabel(toMemberState(member.nodeVerdict())))
+        .arg(member.agreeing())
+        .arg(member.voters());
+}
+
+QColor MemberViewsMatrix::rowNoteColor(int row) const {
+    return stateColors(toMemberState(m_model.member(row).nodeVerdict())).text;
+}
+
+QString MemberViewsMatrix::columnNote(int column) const {
+    const QString age = MemberViewsText::formatShortAge(m_now - m_model.answeredAt(column));
+    return m_model.isPartial(column) ? age + QLatin1Char('*') : age;
+}
+
+void MemberViewsMatrix::paintOverlay(QPainter& painter) {
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setBrush(Qt::NoBrush);
+    painter.setFont(typeFont(TypeRole::SmallStrong));
+    int number = 0;
+    for (const PartitionBlock& group : m_model.groups()) {
+        ++number;
+        if (group.rows == 0 || group.columns == 0) {
+            continue;
+        }
+        const QRect first = cellRect(group.firstRow, group.firstColumn);
+        const QRect last =
+            cellRect(group.firstRow + group.rows - 1, group.firstColumn + group.columns - 1);
+        painter.setPen(QPen(theme().text, 2));
+        painter.drawRoundedRect(QRectF(first.united(last)).adjusted(-2, -2, 2, 2), 4, 4);
+        const int title = scaled(kGroupTitleHeight);
+        painter.drawText(QRect(first.left(), first.top() - title, viewport()->width(), title - 4),
+                         Qt::AlignLeft | Qt::AlignVCenter,
+                         tr("Island %1: %n observer(s)", nullptr, group.columns).arg(number));
+    }
+    painter.restore();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_member_views_matrix.cpp"

@@ -1,0 +1,60 @@
+#pragma once
+
+#include <QPixmap>
+#include <map>
+
+#include "gui/models/member_views/member_views_model.h"
+#include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/tables/matrix_view.h"
+
+namespace swimscope::gui {
+
+/// The matrix of beliefs: rows are observed, columns observe. Right of a row stands what is
+/// concluded of its member.
+class MemberViewsMatrix final : public MatrixView {
+    Q_OBJECT
+
+public:
+    enum Mode { State, Incarnation, Metadata };
+
+    explicit MemberViewsMatrix(const MemberViewsModel& model, QWidget* parent = nullptr);
+    void setMode(Mode mode);
+    Mode mode() const { return m_mode; }
+    /// What ages is told at `now`, milliseconds since the epoch.
+    void tick(qint64 now);
+    /// Takes the model's new order; the selected pair stays selected.
+    void syncWithModel();
+    QString cellText(int row, int column) const override;
+
+protected:
+    int rows() const override { return m_model.rowCount(); }
+    int columns() const override { return m_model.columnCount(); }
+    QString rowName(int row) const override { return m_model.rowName(row); }
+    QString columnName(int column) const override { return m_model.columnName(column); }
+    void paintCell(QPainter& painter, const QRect& cell, int row, int column) override;
+    QString rowNote(int row) const override;
+    QString columnNote(int column) const override;
+    QColor rowNoteColor(int row) const override;
+    QString rowNoteTitle() const override { return tr("verdict"); }
+    QString columnNoteTitle() const override { return tr("answer age, s"); }
+    void paintOverlay(QPainter& painter) override;
+    /// Room for a mark and an incarnation.
+    QSize maxCellSize() const override { return {72, 30}; }
+
+private:
+    void paintEntry(QPainter& painter, const QRect& cell, int row, int column);
+    void paintState(QPainter& painter, const QRect& cell, const poller::ViewRow& reported,
+                    bool self, bool changed);
+    void paintMetadata(QPainter& painter, const QRect& cell, bool differs);
+    /// Shapes are drawn once and then copied.
+    const QPixmap& cachedMark(poller::ReportedState reported, bool self);
+
+    const MemberViewsModel& m_model;
+    Mode m_mode = State;
+    qint64 m_now = 0;
+    QString m_row;
+    QString m_column;
+    std::map<std::pair<int, bool>, QPixmap> m_markCache;
+};
+
+}  // namespace swimscope::gui

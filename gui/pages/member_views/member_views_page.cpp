@@ -1,0 +1,221 @@
+#include "gui/pages/member_views/member_views_page.h"
+
+#include <QCheckBox>
+#include <QDateTime>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QStackedWidget>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include "gui/models/member_views/member_views_model.h"
+#include "gui/models/member_views/member_views_text.h"
+#include "gui/pages/member_views/cell_details_panel.h"
+#include "gui/pages/member_views/member_views_matrix.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kToolBarHeight = 40;
+
+}  // namespace
+
+MemberViewsPage::MemberViewsPage(MemberViewsModel& model, QWidget* parent)
+    : QWidget(parent), m_model(model) {
+    setObjectName(QStringLiteral("beliefsView"));
+    auto* left = new QWidget(this);
+    left->setObjectName(QStringLiteral("beliefsLeft"));
+    m_matrix = new MemberViewsMatrix(model, left);
+    m_stack = new QStackedWidget(left);
+    m_stack->setObjectName(QStringLiteral("beliefsStack"));
+    m_stack->addWidget(makeEmpty());
+    m_stack->addWidget(m_matrix);
+    auto* column = makeColumn(left);
+    column->addWidget(makeBar());
+    column->addWidget(m_stack, 1);
+    m_caption = makeLabel(left, QStringLiteral("beliefsCaption"), TypeRole::Title);
+    m_caption->setWordWrap(true);
+    m_caption->setContentsMargins(12, 8, 12, 8);
+    m_caption->hide();
+    column->addWidget(m_caption);
+    QFrame* footer = makePanel(left, QStringLiteral("beliefsFoot"), "foot");
+    m_progress = makeLabel(footer, QStringLiteral("sweepProgress"), TypeRole::Small, "secondary");
+    auto* line = new QHBoxLayout(footer);
+    line->setContentsMargins(12, 5, 12, 5);
+    line->addWidget(m_progress);
+    column->addWidget(footer);
+    m_panel = new CellDetailsPanel(this);
+    auto* row = makeRow(this);
+    row->addWidget(left, 1);
+    row->addWidget(m_panel);
+    connect(&model, &MemberViewsModel::changed, this, &MemberViewsPage::refresh);
+    connect(&model, &MemberViewsModel::pollProgressChanged, this, &MemberViewsPage::refresh);
+    connect(m_matrix, &MatrixView::cellSelected, this, &MemberViewsPage::showFacts);
+    connect(m_panel, &CellDetailsPanel::nodeRequested, this, &MemberViewsPage::nodeRequested);
+    onLanguageChange(*this, [this] {
+        retranslate();
+        refresh();
+    });
+}
+
+QWidget* MemberViewsPage::makeBar() {
+    auto* bar = makePanel(this, QStringLiteral("beliefsBar"), "bar");
+    setScaledHeight(*bar, kToolBarHeight);
+    m_modes = makeSegments(bar, QStringLiteral("beliefMode"), 3);
+    m_disagreementsOnly = new QCheckBox(bar);
+    m_disagreementsOnly->setObjectName(QStringLiteral("disagreementsOnly"));
+    m_pollButton = makeButton(bar, QStringLiteral("sweepAgain"), nullptr, QStringLiteral("peek"));
+    auto* row = new QHBoxLayout(bar);
+    row->setContentsMargins(12, 0, 12, 0);
+    row->setSpacing(0);
+    for (int i = 0; i < m_modes.size(); ++i) {
+        row->addWidget(m_modes[i]);
+        connect(m_modes[i], &QToolButton::clicked, this,
+                [this, i] { m_matrix->setMode(static_cast<MemberViewsMatrix::Mode>(i)); });
+    }
+    row->addSpacing(12);
+    row->addWidget(m_disagreementsOnly);
+    row->addStretch(1);
+    row->addWidget(m_pollButton);
+    connect(m_disagreementsOnly, &QCheckBox::toggled, &m_model,
+            &MemberViewsModel::setDisagreementsOnly);
+    connect(m_pollButton, &QPushButton::clicked, this, &MemberViewsPage::pollRequested);
+    return bar;
+}
+
+QWidget* MemberViewsPage::makeEmpty() {
+    const EmptyPage empty = makeEmptyPage(this, QStringLiteral("beliefs"),
+                                          QStringLiteral("emptySweep"), QStringLiteral("peek"));
+    m_empty = empty.message;
+    m_emptyPollButton = empty.button;
+    connect(m_emptyPollButton, &QPushButton::clicked, this, &MemberViewsPage::pollRequested);
+    return empty.page;
+}
+
+void MemberViewsPage::setCaption(const QString& caption) {
+    if (caption != m_caption->text()) {
+        m_caption->setText(caption);
+        m_caption->setAccessibleName(caption);
+        m_caption->setVisible(!caption.isEmpty());
+    }
+}
+
+void MemberViewsPage::selectNode(const QString& name) {
+    const int row = m_model.rowOf(name);
+    if (row < 0 || m_model.columnCount() == 0) {
+        return;
+    }
+    int column = 0;
+    for (int at = 0; at < m_model.columnCount(); ++at) {
+        const poller::ViewRow* reported = m_model.entry(row, at);
+        if (reported == nullptr || reported->state != poller::ReportedState::Alive) {
+            column = at;
+            break;
+        }
+    }
+    m_matrix->setSelected(row, column);
+    Q_EMIT m_matrix->cellSelected(row, column);
+}
+
+void MemberViewsPage::selectCell(const QString& node, const QString& observer) {
+    m_model.refresh();
+    if (m_model.rowOf(node) < 0) {
+        m_disagreementsOnly->setChecked(false);
+    }
+    const int row = m_model.rowOf(node);
+    const int column = m_model.columnOf(observer);
+    if (row < 0 || column < 0) {
+        selectNode(node);
+        return;
+    }
+    m_matrix->setSelected(row, column);
+    Q_EMIT m_matrix->cellSelected(row, column);
+}
+
+ExportTable MemberViewsPage::plainRows(Rows which) const {
+    return m_model.exportRows(rowIndexes(*m_matrix, which));
+}
+
+TablePage::RowContext MemberViewsPage::rowContext() const {
+    return {selectedCellNodes(*m_matrix), {}};
+}
+
+void MemberViewsPage::tick(qint64 now) {
+    if (!isVisible()) {
+        return;  // The cell that is selected is one of an older table; refresh() comes with the
+                 // page.
+    }
+    m_now = m_model.referenceTime(now);
+    m_matrix->tick(m_now);
+    showFacts();
+}
+
+void MemberViewsPage::setCanPoll(bool can) {
+    m_canPoll = can;
+    m_pollButton->setEnabled(can);
+    retranslate();
+}
+
+void MemberViewsPage::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    refresh();
+}
+
+void MemberViewsPage::refresh() {
+    if (!isVisible()) {
+        return;
+    }
+    m_now = m_model.referenceTime(QDateTime::currentMSecsSinceEpoch());
+    const bool any = m_model.columnCount() > 0;
+    m_stack->setCurrentIndex(any ? 1 : 0);
+    m_progress->setText(
+        !any ? QString()
+        : m_model.isFromLab()
+            ? MemberViewsText::labSummary(m_model)
+            : MemberViewsText::pollSummary(m_model.responseCounts(), m_model.pollProgress()));
+    m_progress->parentWidget()->setVisible(any);
+    m_pollButton->setVisible(!m_model.isFromLab());
+    m_matrix->syncWithModel();
+    m_matrix->tick(m_now);
+    showFacts();
+}
+
+void MemberViewsPage::showFacts() {
+    const int row = m_matrix->selectedRow();
+    m_panel->setFacts(row < 0 ? std::nullopt
+                              : std::optional<ViewCellDetails>(
+                                    m_model.cellDetails(row, m_matrix->selectedColumn())),
+                      m_now);
+}
+
+void MemberViewsPage::retranslate() {
+    setAccessibleName(tr("Beliefs"));
+    m_matrix->setAccessibleName(tr("Beliefs: rows are observed members, columns observers"));
+    const QStringList modes{tr("State"), tr("Incarnation"), tr("Metadata")};
+    for (int i = 0; i < m_modes.size(); ++i) {
+        m_modes[i]->setText(modes[i]);
+        m_modes[i]->setAccessibleName(tr("Show in the cells: %1").arg(modes[i]));
+    }
+    m_disagreementsOnly->setText(tr("Disagreements only"));
+    m_disagreementsOnly->setAccessibleName(m_disagreementsOnly->text());
+    m_pollButton->setText(tr("Sweep again"));
+    m_pollButton->setAccessibleName(tr("Read the tables of all members again"));
+    m_pollButton->setToolTip(m_canPoll
+                                 ? m_pollButton->accessibleName()
+                                 : tr("There is no session with a cluster that could be asked."));
+    m_emptyPollButton->setText(tr("Peek at all members"));
+    m_emptyPollButton->setAccessibleName(m_pollButton->accessibleName());
+    m_emptyPollButton->setVisible(m_canPoll);
+    m_empty->setText(m_canPoll ? tr("No member has answered yet. Beliefs are read from the tables "
+                                    "that members hold.")
+                               : tr("Beliefs are read from the tables of all members. Connect "
+                                    "with Peek or Tap to see them; a member of the cluster only "
+                                    "knows its own."));
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_member_views_page.cpp"

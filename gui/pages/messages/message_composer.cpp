@@ -1,0 +1,490 @@
+#include "gui/pages/messages/message_composer.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QEvent>
+#include <QGridLayout>
+#include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QLabel>
+#include <QLocale>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QRadioButton>
+#include <QToolButton>
+#include <QVBoxLayout>
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "engine/apps/consul/consul_event.h"
+#include "engine/apps/limits.h"
+#include "engine/apps/serf/serf_codec.h"
+#include "engine/base/bytes.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
+#include "gui/pages/messages/user_event_fields.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kEditorHeight = 112;
+constexpr int kCompactEditorHeight = 52;
+constexpr int kMinEditorHeight = 40;
+constexpr int kLabelWidth = 72;
+/// Heights in pixels at normal zoom, from which on there is room for a larger field, and for a line
+/// of its own that says how a message goes.
+constexpr int kTallPageHeight = 560;
+constexpr int kShortPageHeight = 340;
+
+QWidget* makeRowWidget(QWidget* parent, const QString& name, const QList<QWidget*>& widgets,
+                       int spacing) {
+    auto* row = new QWidget(parent);
+    row->setObjectName(name);
+    auto* layout = new QHBoxLayout(row);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(spacing);
+    for (QWidget* widget : widgets) {
+        layout->addWidget(widget);
+    }
+    layout->addStretch(1);
+    return row;
+}
+
+}  // namespace
+
+std::optional<QByteArray> parseHex(const QString& text) {
+    base::Bytes bytes;
+    if (!base::fromHex(text.simplified().toStdString(), bytes)) {
+        return std::nullopt;
+    }
+    return toByteArray(bytes);
+}
+
+MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
+    setObjectName(QStringLiteral("messageComposer"));
+    setProperty("panel", QStringLiteral("bar"));
+    QLabel* to = makeLabel(this, QStringLiteral("toLabel"), TypeRole::Body, "secondary");
+    m_deliveryLabel = makeLabel(this, QStringLiteral("howLabel"), TypeRole::Body, "secondary");
+    QLabel* payload = makeLabel(this, QStringLiteral("payloadLabel"), TypeRole::Body, "secondary");
+    to->setMinimumWidth(kLabelWidth);
+    onLanguageChange(*this, [to, payload] {
+        to->setText(tr("To"));
+        payload->setText(tr("Payload"));
+    });
+    auto* grid = new QGridLayout(this);
+    grid->setHorizontalSpacing(12);
+    grid->setColumnStretch(2, 1);
+    grid->addWidget(to, 0, 0);
+    grid->addWidget(makeTargetRow(), 0, 1);
+    grid->addWidget(m_deliveryLabel, 1, 0);
+    makeDeliveryRow();
+    m_event = new UserEventFields(this);
+    m_event->focusProxy()->installEventFilter(this);
+    connect(m_event, &UserEventFields::changed, this, &MessageComposer::refresh);
+    grid->addWidget(payload, 2, 0, Qt::AlignTop);
+    grid->addWidget(makePayloadBox(), 2, 1, 1, 2);
+    m_format = makeSegments(this, QStringLiteral("format"), 2);
+    m_envelope = new QCheckBox(this);
+    m_envelope->setObjectName(QStringLiteral("envelope"));
+    connect(m_envelope, &QCheckBox::toggled, this, &MessageComposer::refresh);
+    QLabel* shortcut = makeLabel(this, QStringLiteral("sendShortcut"), TypeRole::Small, "hint");
+    onLanguageChange(*shortcut, [shortcut] { shortcut->setText(tr("Ctrl+Enter")); });
+    m_send = makeButton(this, QStringLiteral("sendButton"), "primary", QStringLiteral("send"));
+    m_unlock = makeButton(this, QStringLiteral("unlockButton"));
+    m_unlock->hide();
+    connect(m_unlock, &QPushButton::clicked, this, [this] {
+        if (m_lock) {
+            return Q_EMIT unlockRequested();
+        }
+        m_toAll->setChecked(true);
+        m_event->setFocus();
+    });
+    auto* footer = new QHBoxLayout;
+    footer->setSpacing(8);
+    footer->addWidget(
+        makeRowWidget(this, QStringLiteral("formatRow"), {m_format[0], m_format[1]}, 0));
+    footer->addWidget(m_envelope);
+    footer->addWidget(m_unlock);
+    footer->addStretch(1);
+    footer->addWidget(shortcut);
+    footer->addWidget(m_send);
+    grid->addLayout(footer, 3, 1, 1, 2);
+    adaptToHeight(kShortPageHeight);
+    for (QToolButton* button : m_deliveryButtons + m_format) {
+        connect(button, &QToolButton::toggled, this, &MessageComposer::refresh);
+    }
+    connect(m_send, &QPushButton::clicked, this, &MessageComposer::send);
+    onLanguageChange(*this, [this] { retranslate(); });
+}
+
+QWidget* MessageComposer::makeTargetRow() {
+    m_toNode = new QRadioButton(this);
+    m_toNode->setObjectName(QStringLiteral("toNode"));
+    m_toNode->setChecked(true);
+    m_toAll = new QRadioButton(this);
+    m_toAll->setObjectName(QStringLiteral("toEveryone"));
+    m_nodes = new QComboBox(this);
+    m_nodes->setObjectName(QStringLiteral("targetNode"));
+    m_nodes->setMinimumWidth(200);
+    m_nodes->setMaxVisibleItems(16);
+    connect(m_toAll, &QRadioButton::toggled, this, [this](bool everyone) {
+        // What goes to everybody is not reliable; what goes to one is as it was chosen.
+        m_wasReliable = everyone ? m_deliveryButtons[0]->isChecked() : m_wasReliable;
+        m_deliveryButtons[everyone || !m_wasReliable ? 1 : 0]->setChecked(true);
+        refresh();
+    });
+    connect(m_nodes, &QComboBox::currentTextChanged, this, &MessageComposer::refresh);
+    return makeRowWidget(this, QStringLiteral("targetRow"), {m_toNode, m_nodes, m_toAll}, 12);
+}
+
+QWidget* MessageComposer::makeDeliveryRow() {
+    m_deliveryButtons = makeSegments(this, QStringLiteral("how"), 2);
+    m_deliveryHint = makeLabel(this, QStringLiteral("howHint"), TypeRole::Small, "secondary");
+    m_deliveryHint->setContentsMargins(12, 0, 0, 0);
+    return makeRowWidget(this, QStringLiteral("howRow"),
+                         {m_deliveryButtons[0], m_deliveryButtons[1], m_deliveryHint}, 0);
+}
+
+QWidget* MessageComposer::makePayloadBox() {
+    QFrame* editor = makePanel(this, QStringLiteral("payloadBox"), "editor");
+    m_text = new QPlainTextEdit(editor);
+    m_text->setObjectName(QStringLiteral("payloadText"));
+    m_text->setFrameShape(QFrame::NoFrame);
+    m_text->setFont(typeFont(TypeRole::Mono));
+    m_text->setTabChangesFocus(true);
+    m_text->setMinimumHeight(kMinEditorHeight);
+    m_text->setMaximumHeight(kEditorHeight);
+    m_text->installEventFilter(this);
+    m_text->viewport()->setAutoFillBackground(false);
+    QFrame* footer = makePanel(editor, QStringLiteral("payloadFoot"), "editorFoot");
+    m_errorLabel = makeLabel(footer, QStringLiteral("payloadVerdict"), TypeRole::Small, "hint");
+    m_errorLabel->setWordWrap(true);
+    m_size = makeLabel(footer, QStringLiteral("sizeMeter"), TypeRole::Small, "secondary");
+    auto* line = new QHBoxLayout(footer);
+    line->setContentsMargins(10, 5, 10, 5);
+    line->addWidget(m_errorLabel, 1);
+    line->addWidget(m_size);
+    auto* column = new QVBoxLayout(editor);
+    column->setContentsMargins(1, 1, 1, 1);
+    column->setSpacing(0);
+    column->addWidget(m_text, 1);
+    column->addWidget(footer);
+    connect(m_text, &QPlainTextEdit::textChanged, this, &MessageComposer::refresh);
+    return editor;
+}
+
+void MessageComposer::setNodes(const QStringList& names, const Applications& applications) {
+    const bool sameApplications = std::exchange(m_applications, applications) == applications;
+    const QString selected = m_nodes->currentText();
+    QStringList present;
+    for (int i = 0; i < m_nodes->count(); ++i) {
+        present << m_nodes->itemText(i);
+    }
+    if (present == names && sameApplications) {
+        return;
+    }
+    const QSignalBlocker blocker(m_nodes);
+    m_nodes->clear();
+    m_nodes->addItems(names);
+    m_nodes->setCurrentIndex(qMax(names.isEmpty() ? -1 : 0, int(names.indexOf(selected))));
+    refresh();
+}
+
+void MessageComposer::setTarget(const QString& node, const QString& event) {
+    if (node.isEmpty() || !event.isEmpty()) {
+        m_toAll->setChecked(true);
+        m_event->setName(event);
+        return;
+    }
+    m_toNode->setChecked(true);
+    const int index = m_nodes->findText(node);
+    if (index >= 0) {
+        m_nodes->setCurrentIndex(index);
+    }
+    refresh();
+}
+
+void MessageComposer::setContent(const QByteArray& bytes) {
+    m_format[0]->setChecked(true);
+    m_text->setPlainText(QString::fromUtf8(bytes));
+    // The editor normalizes line endings, so some valid text can only be resent as hex.
+    if (!base::isPrintableUtf8(toBytesView(bytes)) || payload() != bytes) {
+        m_format[1]->setChecked(true);
+        m_text->setPlainText(QString::fromLatin1(bytes.toHex(' ')));
+    }
+}
+
+void MessageComposer::setAllowed(bool allowed, const QString& reason, const QString& unlockLabel) {
+    m_lock = allowed ? std::nullopt : std::optional(Lock{reason, unlockLabel});
+    refresh();
+}
+
+void MessageComposer::setPayloadLimits(const MessageSizeLimits& raw,
+                                       const MessageSizeLimits& envelope) {
+    if (raw == m_rawLimits && envelope == m_envelopeLimits) {
+        return;
+    }
+    m_rawLimits = raw;
+    m_envelopeLimits = envelope;
+    refresh();
+}
+
+void MessageComposer::focusPayload() {
+    m_text->setFocus();
+}
+
+void MessageComposer::adaptToHeight(int pageHeight) {
+    const bool low = pageHeight < scaled(kShortPageHeight);
+    m_text->setMaximumHeight(low                                    ? kMinEditorHeight
+                             : pageHeight < scaled(kTallPageHeight) ? kCompactEditorHeight
+                                                                    : kEditorHeight);
+    auto& grid = static_cast<QGridLayout&>(*layout());
+    for (QWidget* delivery : {m_deliveryHint->parentWidget(), static_cast<QWidget*>(m_event)}) {
+        grid.removeWidget(delivery);
+        low ? grid.addWidget(delivery, 0, 2) : grid.addWidget(delivery, 1, 1, 1, 2);
+    }
+    // What stands below stays where it is when the two change places.
+    grid.setRowMinimumHeight(1, low ? 0 : m_deliveryButtons[0]->sizeHint().height());
+    grid.setVerticalSpacing(low ? 6 : 10);
+    grid.setContentsMargins(16, low ? 6 : 12, 16, low ? 6 : 12);
+    m_deliveryLabel->setVisible(!low);
+    m_deliveryHint->setVisible(!low);
+    m_event->setHintVisible(!low);
+}
+
+MessageComposer::DeliveryMode MessageComposer::deliveryMode() const {
+    if (m_toAll->isChecked()) {
+        return limits().broadcastIsUserEvent ? DeliveryMode::Event : DeliveryMode::Gossip;
+    }
+    return m_deliveryButtons[0]->isChecked() ? DeliveryMode::Stream : DeliveryMode::Packet;
+}
+
+const MessageSizeLimits& MessageComposer::limits() const {
+    return m_envelope->isChecked() ? m_envelopeLimits : m_rawLimits;
+}
+
+QString MessageComposer::recipientError() const {
+    using apps::Application;
+    const std::set<Application> recipients =
+        m_toAll->isChecked() ? std::set<Application>(m_applications.begin(), m_applications.end())
+                             : std::set{m_applications.value(m_nodes->currentText())};
+    const QByteArray bytes = payload().value_or(QByteArray());
+    for (const Application application : recipients) {
+        // validationError() reports an empty message separately, because it is not an input error.
+        const bool acceptsText = application == Application::Unknown ||
+                                 application == Application::Swimscope ||
+                                 application == Application::SwimscopeOnSerf;
+        if (deliveryMode() != DeliveryMode::Event && acceptsText && bytes.isEmpty()) {
+            continue;
+        }
+        const base::Status status =
+            deliveryMode() == DeliveryMode::Event
+                ? apps::checkUserEvent(application)
+                : apps::checkMessage(application, toBytesView(bytes), m_envelope->isChecked());
+        if (!status) {
+            return engineText(status.error().phrase());
+        }
+    }
+    return {};
+}
+
+bool MessageComposer::isConsulEvent() const {
+    return deliveryMode() == DeliveryMode::Event &&
+           std::find(m_applications.begin(), m_applications.end(), apps::Application::Consul) !=
+               m_applications.end();
+}
+
+bool MessageComposer::isHex() const {
+    return m_format[1]->isChecked();
+}
+
+std::optional<QByteArray> MessageComposer::payload() const {
+    // toPlainText() would replace non-breaking spaces.
+    QString text = m_text->document()->toRawText();
+    text.replace(QChar::ParagraphSeparator, u'\n').replace(QChar::LineSeparator, u'\n');
+    return isHex() ? parseHex(text) : std::optional(text.toUtf8());
+}
+
+int MessageComposer::encodedSize(const QByteArray& payload) const {
+    if (deliveryMode() != DeliveryMode::Event) {
+        return static_cast<int>(payload.size());
+    }
+    apps::SerfSlotEvent event{m_event->name().toStdString(), base::toBytes(toBytesView(payload))};
+    if (isConsulEvent()) {
+        // Every event ID has the same length.
+        base::Random random(1);
+        event = apps::encodeConsulEvent(apps::makeConsulEventId(random), event.name, event.payload);
+    }
+    return static_cast<int>(apps::userEventSize(event.name, event.payload.size()));
+}
+
+int MessageComposer::limit() const {
+    switch (deliveryMode()) {
+        case DeliveryMode::Gossip:
+            return limits().broadcast;
+        case DeliveryMode::Event:
+            return static_cast<int>(apps::kUserEventLimit);
+        case DeliveryMode::Packet:
+            return limits().bestEffort;
+        case DeliveryMode::Stream:
+            break;
+    }
+    return limits().reliable;
+}
+
+QString MessageComposer::validationError() const {
+    if (m_lock) {
+        return m_lock->reason;
+    }
+    const DeliveryMode delivery = deliveryMode();
+    if (!m_toAll->isChecked() && m_nodes->currentText().isEmpty()) {
+        return tr("There is no other node to write to yet.");
+    }
+    if (QString refusal = recipientError(); !refusal.isEmpty()) {
+        return refusal;
+    }
+    if (delivery == DeliveryMode::Event && m_event->name().isEmpty()) {
+        return tr("A user event needs a name.");
+    }
+    const auto bytes = payload();
+    if (!bytes) {
+        return tr("This is not hexadecimal: pairs of the digits 0-9 and a-f are expected.");
+    }
+    if (bytes->isEmpty() && delivery != DeliveryMode::Event) {
+        return tr("The message is empty.");
+    }
+    return encodedSize(*bytes) > limit() ? tooLongError() : QString();
+}
+
+QString MessageComposer::tooLongError() const {
+    switch (deliveryMode()) {
+        case DeliveryMode::Gossip:
+            return tr("Gossip carries no message this long; send less, or to single nodes.");
+        case DeliveryMode::Event:
+            return tr("Serf refuses a user event this long; shorten its name or its payload.");
+        case DeliveryMode::Packet:
+            return tr("A packet this long is cut off on the way; send it reliably or send less.");
+        case DeliveryMode::Stream:
+            break;
+    }
+    return tr("Receivers close a stream this long; send less.");
+}
+
+QString MessageComposer::formatSize(int bytes) const {
+    const QString size = QLocale().toString(bytes);
+    const DeliveryMode delivery = deliveryMode();
+    if (delivery == DeliveryMode::Event) {
+        return tr("%1 of %2 B with name and header").arg(size, QLocale().toString(limit()));
+    }
+    if (limits().bestEffort == 0) {
+        return tr("%1 B").arg(size);
+    }
+    if (delivery == DeliveryMode::Packet || delivery == DeliveryMode::Gossip) {
+        return tr("%1 of %2 B, one packet").arg(size, QLocale().toString(limit()));
+    }
+    const QString maximum = QLocale().toString(limits().bestEffort);
+    return bytes <= limits().bestEffort
+               ? tr("%1 B, also fits best effort (%2 B)").arg(size, maximum)
+               : tr("%1 B, too long for best effort (%2 B)").arg(size, maximum);
+}
+
+void MessageComposer::send() {
+    const auto bytes = payload();
+    if (!validationError().isEmpty() || !bytes) {
+        return;
+    }
+    const DeliveryMode delivery = deliveryMode();
+    const bool event = delivery == DeliveryMode::Event;
+    Q_EMIT sendRequested({m_toAll->isChecked() ? QString() : m_nodes->currentText(), *bytes,
+                          delivery == DeliveryMode::Stream, !isHex(),
+                          event ? m_event->name() : QString(), event && m_event->coalesces(),
+                          !event && m_envelope->isChecked()});
+}
+
+void MessageComposer::refresh() {
+    const auto bytes = payload();
+    const int size = bytes ? encodedSize(*bytes) : 0;
+    const QString error = validationError();
+    const bool everyone = m_toAll->isChecked();
+    m_nodes->setEnabled(!everyone);
+    m_deliveryButtons[0]->setEnabled(!everyone);
+    const DeliveryMode delivery = deliveryMode();
+    m_event->setVisible(delivery == DeliveryMode::Event);
+    m_deliveryHint->parentWidget()->setVisible(delivery != DeliveryMode::Event);
+    m_deliveryLabel->setText(delivery == DeliveryMode::Event ? tr("Event") : tr("How"));
+    const bool refused = !recipientError().isEmpty();
+    m_event->setConsul(isConsulEvent());
+    m_envelope->setVisible(delivery != DeliveryMode::Event);
+    m_deliveryHint->setText(
+        refused                            ? tr("not accepted by the recipient")
+        : delivery == DeliveryMode::Stream ? tr("over TCP; arrives or says why not")
+        : delivery == DeliveryMode::Packet ? tr("one UDP packet; no receipt exists")
+        : m_envelope->isChecked() ? tr("gossip takes it to some; only Swimscope’s nodes pass it on")
+                                  : tr("gossip; memberlist does not forward it"));
+    m_deliveryHint->parentWidget()->setToolTip(m_deliveryHint->text());
+    m_unlock->setText(m_lock ? m_lock->unlockLabel : tr("Send a user event…"));
+    m_unlock->setAccessibleName(m_unlock->text());
+    m_unlock->setAccessibleDescription(error);
+    m_unlock->setVisible(m_lock ? !m_lock->unlockLabel.isEmpty()
+                                : refused && !everyone && limits().broadcastIsUserEvent);
+    m_size->setText(formatSize(size));
+    // Whoever has not begun to write, or may not send at all, has made no mistake.
+    const bool isInputError =
+        !m_lock && !error.isEmpty() && (refused || !m_text->document()->isEmpty());
+    setStyleProperty(
+        *m_size, "tone",
+        isInputError && size > limit() ? QStringLiteral("error") : QStringLiteral("secondary"));
+    setStyleProperty(*m_errorLabel, "tone",
+                     isInputError ? QStringLiteral("error") : QStringLiteral("secondary"));
+    m_errorLabel->setText(error);
+    m_send->setEnabled(error.isEmpty());
+    const QString recipient = everyone ? tr("everyone") : m_nodes->currentText();
+    m_send->setText(recipient.isEmpty() ? tr("Send") : tr("Send to %1").arg(recipient));
+    m_send->setToolTip(error);
+    m_send->setAccessibleName(m_send->text());
+    m_send->setAccessibleDescription(error);
+}
+
+/// Ctrl+Enter sends, from each field that is written in.
+bool MessageComposer::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::KeyPress) {
+        const auto* key = static_cast<QKeyEvent*>(event);
+        const bool enter = key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter;
+        if (enter && key->modifiers().testFlag(Qt::ControlModifier)) {
+            send();
+            return true;
+        }
+    }
+    return QFrame::eventFilter(watched, event);
+}
+
+void MessageComposer::retranslate() {
+    setAccessibleName(tr("New message"));
+    m_toNode->setText(tr("One node"));
+    m_toAll->setText(tr("Everyone"));
+    m_nodes->setAccessibleName(tr("Node to write to"));
+    m_deliveryButtons[0]->setText(tr("Reliable"));
+    m_deliveryButtons[1]->setText(tr("Best effort"));
+    m_format[0]->setText(tr("Text"));
+    m_format[1]->setText(tr("Hex"));
+    m_envelope->setText(tr("Envelope"));
+    m_envelope->setToolTip(
+        tr("Add the sender, the time and an ID, which only Swimscope nodes decode. Without the "
+           "envelope the payload is sent byte for byte."));
+    m_envelope->setAccessibleDescription(m_envelope->toolTip());
+    m_text->setAccessibleName(tr("Payload of the message"));
+    m_text->setPlaceholderText(tr("What to send"));
+    for (QAbstractButton* button :
+         QList<QAbstractButton*>{m_toNode, m_toAll, m_deliveryButtons[0], m_deliveryButtons[1],
+                                 m_format[0], m_format[1], m_envelope}) {
+        button->setAccessibleName(button->text());
+    }
+    refresh();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_message_composer.cpp"

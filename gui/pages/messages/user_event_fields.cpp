@@ -1,0 +1,72 @@
+#include "gui/pages/messages/user_event_fields.h"
+
+#include <QCheckBox>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QLineEdit>
+
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+
+UserEventFields::UserEventFields(QWidget* parent) : QWidget(parent) {
+    setObjectName(QStringLiteral("userEventFields"));
+    m_name = new QLineEdit(this);
+    m_name->setObjectName(QStringLiteral("eventName"));
+    m_name->setMinimumWidth(100);
+    m_name->setMaximumWidth(200);
+    setFocusProxy(m_name);
+    m_coalesce = new QCheckBox(this);
+    m_coalesce->setObjectName(QStringLiteral("coalesce"));
+    m_hint = makeLabel(this, QStringLiteral("eventHint"), TypeRole::Small, "secondary");
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(12);
+    row->addWidget(m_name);
+    row->addWidget(m_coalesce);
+    row->addWidget(m_hint);
+    row->addStretch(1);
+    connect(m_name, &QLineEdit::textChanged, this, &UserEventFields::changed);
+    onLanguageChange(*this, [this] { retranslate(); });
+}
+
+QString UserEventFields::name() const {
+    // Handlers wait for the bare name, and a blank at its end is seen by nobody.
+    return m_name->text().trimmed();
+}
+
+void UserEventFields::setName(const QString& name) {
+    m_name->setText(name);
+}
+
+bool UserEventFields::coalesces() const {
+    return m_coalesce->isChecked();
+}
+
+void UserEventFields::setConsul(bool consul) {
+    if (consul != m_consul) {
+        m_consul = consul;
+        retranslate();
+    }
+}
+
+void UserEventFields::setHintVisible(bool visible) {
+    m_hint->setVisible(visible);
+}
+
+void UserEventFields::retranslate() {
+    setAccessibleName(tr("User event"));
+    m_name->setPlaceholderText(tr("Name, such as deploy"));
+    m_name->setAccessibleName(tr("Name of the user event"));
+    m_coalesce->setText(tr("Coalesce"));
+    m_coalesce->setAccessibleName(m_coalesce->text());
+    m_coalesce->setToolTip(
+        tr("Of several events of this name in quick succession handlers get the last one only"));
+    m_coalesce->setAccessibleDescription(m_coalesce->toolTip());
+    m_hint->setText(m_consul ? tr("sent in Consul’s event envelope")
+                             : tr("agents call the handlers of this name and pass it on"));
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_user_event_fields.cpp"

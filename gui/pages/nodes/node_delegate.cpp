@@ -1,0 +1,290 @@
+#include "gui/pages/nodes/node_delegate.h"
+
+#include <QFontMetrics>
+#include <QPainter>
+#include <algorithm>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/nodes/node_columns.h"
+#include "gui/models/nodes/node_text.h"
+#include "gui/widgets/charts/sparkline.h"
+#include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/style/zoom.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kGlyphSize = 14;
+constexpr int kGlyphGap = 6;
+constexpr int kSparkWidth = 52;
+constexpr int kSparkHeight = 13;
+constexpr int kNumberWidth = 52;
+constexpr int kChipHeight = 18;
+constexpr int kChipPadding = 4;
+constexpr int kChipGap = 4;
+constexpr int kNodeBarWidth = 26;
+constexpr int kBarHeight = 4;
+/// A shorter bar says nothing.
+constexpr int kMinBarWidth = 10;
+constexpr double kStaleRowOpacity = 0.75;
+
+using Record = const NodeRecord&;
+
+bool isFaded(Record record) {
+    return record.reapedAt || record.isAcknowledged() || record.state() == MemberState::Left;
+}
+
+QColor bodyColor(Record record) {
+    return isFaded(record) ? theme().text3 : theme().text;
+}
+
+void paintState(QPainter& painter, const QRect& content, Record record, const QString& text,
+                bool stale) {
+    const QRect glyph(content.left(), content.center().y() - kGlyphSize / 2 + 1, kGlyphSize,
+                      kGlyphSize);
+    paintGlyph(painter, QRectF(glyph), glyphOf(record.state()), stale || record.reapedAt);
+    const QRect rest = content.adjusted(kGlyphSize + kGlyphGap, 0, 0, 0);
+    paintRuns(painter, rest, {{text, stateColors(record.state()).text, typeFont(TypeRole::Body)}});
+}
+
+void paintName(QPainter& painter, const QRect& content, Record record) {
+    const QFont font = typeFont(TypeRole::BodyStrong);
+    const int starWidth = record.isLocal ? kGlyphSize + kGlyphGap : 0;
+    const QString text = elideMiddle(record.name, font, content.width() - starWidth);
+    paintRuns(painter, content, {{text, bodyColor(record), font}});
+    if (record.isLocal) {
+        const int left = content.left() + QFontMetrics(font).horizontalAdvance(text) + kGlyphGap;
+        paintGlyph(painter,
+                   QRectF(left, content.center().y() - kGlyphSize / 2.0, kGlyphSize, kGlyphSize),
+                   Glyph::Self);
+    }
+}
+
+void paintAddress(QPainter& painter, const QRect& content, Record record) {
+    const auto colon = record.address.lastIndexOf(QLatin1Char(':'));
+    const QFont font = typeFont(TypeRole::Body);
+    const QColor host = isFaded(record) ? theme().text3 : theme().text;
+    if (colon < 0) {
+        paintRuns(painter, content, {{record.address, host, font}});
+        return;
+    }
+    paintRuns(painter, content,
+              {{record.address.left(colon), host, font},
+               {record.address.mid(colon), theme().text3, font}});
+}
+
+double sparklineScale(const QModelIndex& index) {
+    const auto* model = qobject_cast<const NodeTableModel*>(index.model());
+    return model != nullptr ? model->sparklineScale() : 1.0;
+}
+
+/// Nobody answers us: what the row says was so, and may not be so any more.
+bool isStale(const QModelIndex& index) {
+    const auto* model = qobject_cast<const NodeTableModel*>(index.model());
+    return model != nullptr && model->connectionLostSince();
+}
+
+void paintRtt(QPainter& painter, const QRect& content, Record record, const QString& text,
+              double scale) {
+    const auto blank = text.lastIndexOf(QLatin1Char(' '));
+    if (!displayedRtt(record) || blank < 0) {
+        paintRunsRight(painter, content, {{text, theme().text2, typeFont(TypeRole::Body)}});
+        return;
+    }
+    const QColor line = record.state() == MemberState::Suspect ? theme().suspO : theme().s6;
+    const int sparkRight = content.right() - scaled(kNumberWidth);
+    const QRectF spark(sparkRight - kSparkWidth, content.center().y() - kSparkHeight / 2.0,
+                       kSparkWidth, kSparkHeight);
+    if (spark.left() >= content.left()) {
+        paintSparkline(painter, spark, record.rtt, scale, line);
+    }
+    paintRunsRight(painter, content,
+                   {{text.left(blank), theme().text, typeFont(TypeRole::Body)},
+                    {text.mid(blank), theme().text3, typeFont(TypeRole::Tiny)}});
+}
+
+void paintNumber(QPainter& painter, const QRect& content, const QModelIndex& index,
+                 const QColor& color) {
+    paintRunsRight(painter, content,
+                   {{index.data(Qt::DisplayRole).toString(), color, typeFont(TypeRole::Body)}});
+}
+
+QColor lossColor(Record record) {
+    if (displayedLoss(record).value_or(0) > 0) {
+        return record.state() == MemberState::Dead ? theme().deadT : theme().suspT;
+    }
+    return theme().text2;
+}
+
+/// How many agree, in a number; in a bar too when they are not all.
+void paintAgreement(QPainter& painter, const QRect& content, Record record, const QString& text) {
+    const bool differs = record.hasDisagreement();
+    paintRunsRight(painter, content,
+                   {{text, differs ? theme().suspT : theme().text2, typeFont(TypeRole::Body)}});
+    const int available =
+        content.width() - QFontMetrics(typeFont(TypeRole::Body)).horizontalAdvance(text) - kChipGap;
+    const int width = std::min(kNodeBarWidth, available);
+    if (!differs || width < kMinBarWidth) {
+        return;
+    }
+    const QRectF bar(content.left() + available - width,
+                     content.center().y() - kBarHeight / 2.0 + 1, width, kBarHeight);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(theme().borderStrong);
+    painter.drawRect(bar);
+    painter.setBrush(theme().suspF);
+    painter.drawRect(
+        QRectF(bar.topLeft(),
+               QSizeF(bar.width() * record.agreeingCount() / record.observerCount(), kBarHeight)));
+}
+
+/// As many whole names as fit, then how many did not; who told us itself stands out.
+void paintSuspectedBy(QPainter& painter, const QRect& content, Record record) {
+    QVector<TextRun> runs;
+    int left = content.width();
+    int paintedCount = 0;
+    for (const Suspecter& suspecter : record.suspectedBy) {
+        const bool firstHand = suspecter.source == Suspecter::Source::Direct;
+        const QFont font = typeFont(firstHand ? TypeRole::BodyStrong : TypeRole::Body);
+        const QString text = (paintedCount > 0 ? QStringLiteral(", ") : QString()) + suspecter.name;
+        const QFontMetrics metrics(font);
+        const int more = paintedCount + 1 < record.suspecterCount
+                             ? metrics.horizontalAdvance(QStringLiteral(" +99"))
+                             : 0;
+        if (paintedCount > 0 && metrics.horizontalAdvance(text) + more > left) {
+            break;
+        }
+        // A single long name is cut rather than left out.
+        const QString fits = paintedCount > 0 ? text : elideMiddle(text, font, left - more);
+        runs.append({fits, firstHand ? theme().text : theme().text2, font});
+        left -= metrics.horizontalAdvance(fits);
+        ++paintedCount;
+    }
+    if (paintedCount < record.suspecterCount) {
+        runs.append({QStringLiteral(" +%1").arg(record.suspecterCount - paintedCount),
+                     theme().text2, typeFont(TypeRole::Tiny)});
+    }
+    paintRuns(painter, content, runs);
+}
+
+int chipWidth(const QString& key, const QString& value) {
+    const QFontMetrics metrics(typeFont(TypeRole::Tiny));
+    return metrics.horizontalAdvance(key + value) + 2 * kChipPadding;
+}
+
+void paintChip(QPainter& painter, const QRect& chip, const QString& key, const QString& value) {
+    painter.setPen(QPen(theme().borderStrong, 0));
+    painter.setBrush(theme().surface);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.drawRoundedRect(QRectF(chip).adjusted(0.5, 0.5, -0.5, -0.5), 3, 3);
+    painter.setRenderHint(QPainter::Antialiasing, false);
+    paintRuns(painter, chip.adjusted(kChipPadding, 0, -kChipPadding + 2, 0),
+              {{key, theme().text2, typeFont(TypeRole::Tiny)},
+               {value, theme().text, typeFont(TypeRole::Tiny)}});
+}
+
+/// As many whole chips as fit, then how many did not. Where there is no room for the first one its
+/// value stands alone.
+void paintTags(QPainter& painter, const QRect& content, Record record) {
+    const QFontMetrics metrics(typeFont(TypeRole::Tiny));
+    int left = content.left();
+    std::size_t paintedCount = 0;
+    for (const auto& [key, value] : record.tags) {
+        QString k = TextFormat::text(key) + QLatin1Char(' ');
+        const QString v = TextFormat::text(value);
+        const bool isLast = paintedCount + 1 == record.tags.size();
+        const int overflowWidth = isLast ? 0 : metrics.horizontalAdvance(QStringLiteral("+99"));
+        const auto fits = [&] { return left + chipWidth(k, v) + overflowWidth <= content.right(); };
+        if (paintedCount == 0 && !fits()) {
+            k.clear();
+        }
+        if (!fits()) {
+            break;
+        }
+        const int width = chipWidth(k, v);
+        paintChip(painter,
+                  QRect(left, content.center().y() - scaled(kChipHeight) / 2 + 1, width,
+                        scaled(kChipHeight)),
+                  k, v);
+        left += width + kChipGap;
+        ++paintedCount;
+    }
+    if (paintedCount < record.tags.size()) {
+        paintRuns(painter, content.adjusted(left - content.left(), 0, 0, 0),
+                  {{QStringLiteral("+%1").arg(record.tags.size() - paintedCount), theme().text2,
+                    typeFont(TypeRole::Tiny)}});
+    }
+}
+
+void paintMeta(QPainter& painter, const QRect& content, Record record) {
+    if (!record.tags.empty()) {
+        paintTags(painter, content, record);
+        return;
+    }
+    paintRuns(painter, content, {{tagsText(record), theme().text2, typeFont(TypeRole::Small)}});
+}
+
+}  // namespace
+
+bool NodeDelegate::isRecentlyChanged(const QModelIndex& index) const {
+    return index.data(NodeTableModel::HighlightRole).toBool();
+}
+
+void NodeDelegate::paintContent(QPainter& painter, const QRect& content,
+                                const QModelIndex& index) const {
+    const auto* record =
+        static_cast<const NodeRecord*>(index.data(NodeTableModel::RecordRole).value<const void*>());
+    if (record == nullptr) {
+        RowDelegate::paintContent(painter, content, index);
+        return;
+    }
+    const bool stale = isStale(index);
+    painter.setOpacity(stale ? kStaleRowOpacity : 1);
+    switch (index.column()) {
+        case NodeTableModel::StateColumn:
+            return paintState(painter, content, *record, index.data(Qt::DisplayRole).toString(),
+                              stale);
+        case NodeTableModel::Name:
+            return paintName(painter, content, *record);
+        case NodeTableModel::Address:
+            return paintAddress(painter, content, *record);
+        case NodeTableModel::Rtt:
+            return paintRtt(painter, content, *record, index.data(Qt::DisplayRole).toString(),
+                            sparklineScale(index));
+        case NodeTableModel::Loss:
+            return paintNumber(painter, content, index, lossColor(*record));
+        case NodeTableModel::Agreement:
+            return paintAgreement(painter, content, *record,
+                                  index.data(Qt::DisplayRole).toString());
+        case NodeTableModel::SuspectedBy:
+            return paintSuspectedBy(painter, content, *record);
+        case NodeTableModel::Flaps:
+            return paintNumber(painter, content, index,
+                               record->memberStatus && record->memberStatus->flaps() > 0
+                                   ? theme().suspT
+                                   : theme().text3);
+        case NodeTableModel::Tags:
+            return paintMeta(painter, content, *record);
+        default:
+            return nodeColumn(index.column()).isNumber
+                       ? paintNumber(painter, content, index, theme().text2)
+                       : RowDelegate::paintContent(painter, content, index);
+    }
+}
+
+QSize NodeDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
+    QSize size = RowDelegate::sizeHint(option, index);
+    if (index.column() == NodeTableModel::StateColumn) {
+        size.rwidth() += kGlyphSize + kGlyphGap;
+    }
+    if (index.column() == NodeTableModel::Rtt) {
+        size.setWidth(kSparkWidth + scaled(kNumberWidth) + 2 * kCellPadding);
+    }
+    return size;
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_node_delegate.cpp"

@@ -1,0 +1,253 @@
+#include "gui/pages/nodes/node_details_view.h"
+
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QVBoxLayout>
+#include <algorithm>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/nodes/node_table_model.h"
+#include "gui/models/nodes/node_text.h"
+#include "gui/pages/nodes/node_properties.h"
+#include "gui/pages/nodes/node_status_text.h"
+#include "gui/pages/nodes/reported_states_view.h"
+#include "gui/pages/nodes/round_trip_section.h"
+#include "gui/widgets/charts/state_history_bar.h"
+#include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kNameGlyph = 18;
+
+QHBoxLayout* makeHeadingRow(QLabel* title, QLabel* numbers) {
+    auto* row = new QHBoxLayout;
+    row->addWidget(title);
+    row->addStretch(1);
+    row->addWidget(numbers);
+    // The details cannot be scrolled sideways.
+    numbers->setMinimumWidth(1);
+    return row;
+}
+
+}  // namespace
+
+NodeDetailsView::NodeDetailsView(const NodeTableModel& model, QWidget* parent)
+    : QFrame(parent), m_model(model) {
+    setObjectName(QStringLiteral("nodeDetails"));
+    setProperty("panel", QStringLiteral("surface"));
+    m_body = new QWidget;
+    m_body->setObjectName(QStringLiteral("nodeDetailsBody"));
+    auto* sections = new QVBoxLayout(m_body);
+    sections->setContentsMargins(12, 12, 12, 12);
+    sections->setSpacing(16);
+    sections->addWidget(makeHeader());
+    m_roundTrip = new RoundTripSection(m_body);
+    sections->addWidget(m_roundTrip);
+    sections->addWidget(makeHistorySection());
+    m_reportedStates = new ReportedStatesView(m_body);
+    sections->addWidget(m_reportedStates);
+    connect(
+        m_reportedStates, &ReportedStatesView::observerSelected, this,
+        [this](const QString& observer) { Q_EMIT memberViewRequested(QString(m_node), observer); });
+    m_properties = new NodeProperties(m_body);
+    sections->addWidget(m_properties);
+    sections->addStretch(1);
+    QScrollArea* scroll = makeScrollArea(this, QStringLiteral("nodeDetailsScroll"), m_body);
+    m_empty = makeLabel(this, QStringLiteral("nodeDetailsEmpty"), TypeRole::Body, "secondary");
+    m_empty->setWordWrap(true);
+    m_empty->setContentsMargins(12, 12, 12, 12);
+    auto* column = makeColumn(this);
+    column->addWidget(m_empty);
+    column->addWidget(scroll, 1);
+    column->addWidget(makeFooter());
+    connect(&model, &NodeTableModel::nodeChanged, this, [this](const QString& name) {
+        if (name == m_node) {
+            tick(m_model.referenceTime());
+        }
+    });
+    onLanguageChange(*this, [this] { retranslate(); });
+}
+
+QWidget* NodeDetailsView::makeHeader() {
+    auto* header = new QWidget(this);
+    header->setObjectName(QStringLiteral("nodeHead"));
+    m_glyph = new GlyphLabel(Glyph::Unknown, kNameGlyph, header);
+    m_name = makeLabel(header, QStringLiteral("nodeName"), TypeRole::Page);
+    m_name->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_summary = makeLabel(header, QStringLiteral("nodeSummary"), TypeRole::Small, "secondary");
+    m_summary->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_summary->setWordWrap(true);
+    auto* banner = new QFrame(header);
+    banner->setObjectName(QStringLiteral("nodeBanner"));
+    m_statusText = makeLabel(banner, QStringLiteral("nodeSentence"));
+    m_statusText->setTextFormat(Qt::RichText);
+    m_statusText->setWordWrap(true);
+    auto* inside = new QVBoxLayout(banner);
+    inside->setContentsMargins(10, 8, 10, 8);
+    inside->addWidget(m_statusText);
+    auto* row = new QHBoxLayout;
+    row->setSpacing(8);
+    row->addWidget(m_glyph);
+    row->addWidget(m_name, 1);
+    auto* column = new QVBoxLayout(header);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(2);
+    column->addLayout(row);
+    column->addWidget(m_summary);
+    column->addSpacing(6);
+    column->addWidget(banner);
+    return header;
+}
+
+QWidget* NodeDetailsView::makeHistorySection() {
+    auto* section = new QWidget(this);
+    section->setObjectName(QStringLiteral("historySection"));
+    QLabel* title = makeLabel(section, QStringLiteral("historyTitle"), TypeRole::Heading);
+    onLanguageChange(*title, [title] { title->setText(tr("State")); });
+    m_historyNumbers =
+        makeLabel(section, QStringLiteral("historyNumbers"), TypeRole::Small, "secondary");
+    m_strip = new StateHistoryBar(section);
+    auto* column = new QVBoxLayout(section);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(6);
+    column->addLayout(makeHeadingRow(title, m_historyNumbers));
+    column->addWidget(m_strip);
+    return section;
+}
+
+QWidget* NodeDetailsView::makeFooter() {
+    QFrame* footer = makePanel(this, QStringLiteral("nodeFoot"), "foot");
+    m_ping = makeButton(footer, QStringLiteral("pingButton"), nullptr, QStringLiteral("send"));
+    m_message = makeButton(footer, QStringLiteral("messageButton"));
+    m_kill = makeButton(footer, QStringLiteral("killButton"), nullptr, QStringLiteral("kill"));
+    m_disabledReason =
+        makeLabel(footer, QStringLiteral("nodeFootWhy"), TypeRole::Small, "secondary");
+    m_disabledReason->setWordWrap(true);
+    auto* column = new QVBoxLayout(footer);
+    column->setContentsMargins(12, 10, 12, 10);
+    column->setSpacing(6);
+    auto* row = new QHBoxLayout;
+    row->setSpacing(6);
+    column->addLayout(row);
+    column->addWidget(m_disabledReason);
+    row->addWidget(m_ping);
+    row->addWidget(m_message);
+    row->addWidget(m_kill);
+    row->addStretch(1);
+    connect(m_ping, &QPushButton::clicked, this, [this] { Q_EMIT pingRequested(QString(m_node)); });
+    connect(m_message, &QPushButton::clicked, this,
+            [this] { Q_EMIT messageRequested(QString(m_node)); });
+    connect(m_kill, &QPushButton::clicked, this, [this] {
+        const NodeRecord* record = m_model.record(m_node);
+        const bool isUp = record != nullptr && record->running;
+        isUp ? Q_EMIT killRequested(QString(m_node)) : Q_EMIT restartRequested(QString(m_node));
+    });
+    return footer;
+}
+
+void NodeDetailsView::setNode(const QString& name) {
+    m_node = name;
+    tick(m_model.referenceTime());
+}
+
+void NodeDetailsView::tick(qint64 now) {
+    m_now = now;
+    const NodeRecord* record = m_node.isEmpty() ? nullptr : m_model.record(m_node);
+    m_body->setVisible(record != nullptr);
+    m_empty->setVisible(record == nullptr);
+    m_ping->parentWidget()->setVisible(record != nullptr);
+    if (record != nullptr) {
+        showRecord(*record);
+    }
+}
+
+void NodeDetailsView::showRecord(const NodeRecord& record) {
+    m_glyph->setGlyph(glyphOf(record.state()));
+    m_glyph->setAccessibleName(TextFormat::stateLabel(record.state()));
+    m_name->setText(record.name);
+    m_name->setToolTip(TextFormat::toolTip(record.name));
+    QStringList summary{record.address.isEmpty() ? tr("address not known") : record.address,
+                        stateText(record)};
+    if (!record.isListedOnlyByApp()) {
+        summary << tr("incarnation %1").arg(record.incarnation);
+    }
+    if (record.isLocal) {
+        summary << tr("this is us");
+    }
+    const std::vector<ReportedStateRow> reports = m_model.reportedStates(record.name);
+    const bool isListed = std::any_of(
+        reports.begin(), reports.end(),
+        [](const ReportedStateRow& report) { return report.isResponding && report.listed; });
+    if (record.observerCount() > 0) {
+        // To list it no more is to hold it for gone, and reads like the contrary of agreeing.
+        summary << (isListed ? tr("%1 of %2 observers agree")
+                                   .arg(record.agreeingCount())
+                                   .arg(record.observerCount())
+                             : tr("no observer lists it any more"));
+    }
+    if (const auto lostSince = m_model.connectionLostSince()) {
+        summary << tr("as of %1, nobody has answered since").arg(TextFormat::shortTime(*lostSince));
+    }
+    m_summary->setText(summary.join(QStringLiteral("  ·  ")));
+    showBanner(record);
+    m_roundTrip->showNode(record, m_now);
+    m_strip->setHistory(record.history, m_now);
+    // What one of many doubts is no state of its history.
+    const int suspicions = m_strip->suspicionCount();
+    m_historyNumbers->setText(suspicions > 0 ? tr("%n suspicion(s)", nullptr, suspicions)
+                                             : QString());
+    m_properties->show(record);
+    m_reportedStates->setReports(reports, m_now);
+    // A screen reader says a label's name in place of its text, so the name is the text.
+    for (QLabel* label : {m_name, m_summary}) {
+        label->setAccessibleName(label->text());
+    }
+    const bool polled = record.isPolled;
+    const QString reason = !m_noSessionReason.isEmpty() ? m_noSessionReason
+                           : record.isLocal             ? tr("This is our own node")
+                           : polled ? tr("This session only reads: it sends nothing by hand")
+                                    : QString();
+    for (QPushButton* button : {m_ping, m_message}) {
+        const QString& tooltip = button == m_ping && reason.isEmpty() ? m_noPingReason : reason;
+        button->setEnabled(tooltip.isEmpty());
+        button->setToolTip(tooltip);
+        button->setAccessibleDescription(tooltip);
+    }
+    m_disabledReason->setText(reason.isEmpty() ? m_noPingReason : reason);
+    m_disabledReason->setVisible(!m_disabledReason->text().isEmpty());
+    m_kill->setVisible(record.demo);
+    m_kill->setText(record.running ? tr("Kill") : tr("Restart"));
+    m_kill->setIcon(icon(record.running ? QStringLiteral("kill") : QStringLiteral("restart")));
+    m_kill->setAccessibleName(record.running ? tr("Kill this demo node")
+                                             : tr("Restart this demo node"));
+}
+
+void NodeDetailsView::showBanner(const NodeRecord& record) {
+    const QString text = nodeStatusText(record, m_now);
+    setStyleProperty(*m_statusText->parentWidget(), "banner",
+                     QString::fromLatin1(memberStateName(record.state())));
+    m_statusText->setText(text);
+    m_statusText->setAccessibleName(text);
+    m_statusText->parentWidget()->setVisible(!text.isEmpty());
+}
+
+void NodeDetailsView::retranslate() {
+    setAccessibleName(tr("Node details"));
+    m_empty->setText(tr("Select a node to see its round trips, history and metadata."));
+    for (QWidget* widget : QList<QWidget*>{m_name, m_summary, m_kill}) {
+        widget->setAccessibleName(accessibleName());
+    }
+    m_ping->setText(tr("Ping now"));
+    m_ping->setAccessibleName(tr("Ping this node now"));
+    m_message->setText(tr("Message…"));
+    m_message->setAccessibleName(tr("Send a message to this node"));
+    tick(m_model.referenceTime());
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_node_details_view.cpp"

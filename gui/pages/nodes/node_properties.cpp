@@ -1,0 +1,131 @@
+#include "gui/pages/nodes/node_properties.h"
+
+#include <QLabel>
+#include <QVBoxLayout>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/nodes/node_text.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+/// More of them are only listed among the observers.
+constexpr int kMaxSuspectersListed = 5;
+
+QString metadataText(const NodeRecord& record) {
+    const QString text = tagsText(record);
+    return record.isListedOnlyByApp() ? NodeProperties::tr("not known")
+           : text.isEmpty()           ? NodeProperties::tr("none")
+                                      : text;
+}
+
+/// What its application's state holds and nobody here can show: a line for each part.
+QString undecodedStateText(const NodeRecord& record) {
+    QStringList lines;
+    if (record.memberStatus) {
+        for (const apps::UndecodedPart& part : record.memberStatus->undecodedParts()) {
+            const QString size = TextFormat::size(static_cast<qint64>(part.size));
+            lines << (part.name.empty() ? size
+                                        : NodeProperties::tr("%1, %2", "the name of a part, 5 KB")
+                                              .arg(TextFormat::text(part.name), size));
+        }
+    }
+    return lines.join(QLatin1Char('\n'));
+}
+
+QString versionText(const NodeRecord& record) {
+    if (record.isListedOnlyByApp()) {
+        return NodeProperties::tr("not known");
+    }
+    const swim::Versions& v = record.versions;
+    return NodeProperties::tr("protocol %1 to %2, speaks %3; delegate %4 to %5, speaks %6")
+        .arg(v.pMin)
+        .arg(v.pMax)
+        .arg(v.pCur)
+        .arg(v.dMin)
+        .arg(v.dMax)
+        .arg(v.dCur);
+}
+
+}  // namespace
+
+NodeProperties::NodeProperties(QWidget* parent) : QWidget(parent) {
+    setObjectName(QStringLiteral("factsSection"));
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(4);
+    m_suspectedBy = makeSection(QStringLiteral("accusers"));
+    m_meta = makeSection(QStringLiteral("meta"));
+    m_meta.value->setTextFormat(Qt::RichText);
+    m_undecoded = makeSection(QStringLiteral("unread"));
+    m_versions = makeSection(QStringLiteral("versions"));
+    onLanguageChange(*this, [this] { retranslate(); });
+}
+
+NodeProperties::Section NodeProperties::makeSection(const QString& name) {
+    const Section section{
+        makeLabel(this, name + QStringLiteral("Title"), TypeRole::Heading),
+        makeLabel(this, name + QStringLiteral("Value"), TypeRole::Body, "secondary")};
+    section.value->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    section.value->setWordWrap(true);
+    auto& column = static_cast<QVBoxLayout&>(*layout());
+    column.addWidget(section.title);
+    column.addWidget(section.value);
+    column.addSpacing(10);
+    return section;
+}
+
+void NodeProperties::show(const NodeRecord& record) {
+    QStringList suspecters;
+    for (const Suspecter& suspecter : record.suspectedBy) {
+        suspecters << describeSuspecter(suspecter);
+    }
+    // Many of them are only listed among the observers, above.
+    const bool showSuspecters =
+        record.observerCount() == 0 || record.suspecterCount <= kMaxSuspectersListed;
+    m_suspectedBy.value->setText(suspecters.join(QLatin1Char('\n')));
+    m_suspectedBy.value->setVisible(!suspecters.isEmpty() && showSuspecters);
+    m_suspectedBy.title->setVisible(!m_suspectedBy.value->isHidden());
+    showMetadata(record);
+    m_undecoded.value->setText(undecodedStateText(record));
+    m_undecoded.value->setVisible(!m_undecoded.value->text().isEmpty());
+    m_undecoded.title->setVisible(!m_undecoded.value->isHidden());
+    m_versions.value->setText(versionText(record));
+    // A screen reader says a label's name in place of its text, so the name is the text.
+    for (QLabel* label : {m_suspectedBy.value, m_undecoded.value, m_versions.value}) {
+        label->setAccessibleName(label->text().isEmpty() ? tr("Node details") : label->text());
+    }
+}
+
+void NodeProperties::showMetadata(const NodeRecord& record) {
+    QStringList lines;
+    for (const auto& [key, value] : record.tags) {
+        lines << QStringLiteral("%1 <b>%2</b>")
+                     .arg(TextFormat::text(key).toHtmlEscaped(),
+                          TextFormat::text(value).toHtmlEscaped());
+    }
+    if (lines.isEmpty()) {
+        lines << metadataText(record).toHtmlEscaped();
+    }
+    m_meta.value->setText(lines.join(QStringLiteral("<br>")));
+    const bool inRings = record.memberStatus && !record.memberStatus->ring()->empty();
+    m_meta.title->setText(
+        record.isListedOnlyByApp() ? tr("Metadata")
+        : inRings                  ? tr("Tags")
+                  : tr("Metadata, %1").arg(TextFormat::size(qint64(record.meta.size()))));
+    m_meta.value->setAccessibleName(metadataText(record));
+}
+
+void NodeProperties::retranslate() {
+    for (const Section& section : {m_suspectedBy, m_meta, m_undecoded, m_versions}) {
+        section.value->setAccessibleName(tr("Node details"));
+    }
+    m_suspectedBy.title->setText(tr("Who accuses"));
+    m_undecoded.title->setText(tr("Application state that is not read"));
+    m_versions.title->setText(tr("Versions"));
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_node_properties.cpp"

@@ -1,0 +1,35 @@
+#pragma once
+
+#include <QWidget>
+
+#include "gui/models/nodes/node_record.h"
+
+class QLabel;
+
+namespace swimscope::gui {
+
+/// What a member says of itself and who speaks against it: accusers, metadata, what its application
+/// keeps that nobody here can show, versions. A fact without anything to say is hidden.
+class NodeProperties final : public QWidget {
+    Q_OBJECT
+
+public:
+    explicit NodeProperties(QWidget* parent = nullptr);
+    void show(const NodeRecord& record);
+
+private:
+    struct Section {
+        QLabel* title = nullptr;
+        QLabel* value = nullptr;
+    };
+    Section makeSection(const QString& name);
+    void showMetadata(const NodeRecord& record);
+    void retranslate();
+
+    Section m_suspectedBy;
+    Section m_meta;
+    Section m_undecoded;
+    Section m_versions;
+};
+
+}  // namespace swimscope::gui

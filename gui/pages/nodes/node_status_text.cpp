@@ -1,0 +1,127 @@
+#include "gui/pages/nodes/node_status_text.h"
+
+#include <QCoreApplication>
+
+#include "gui/models/common/text_format.h"
+
+namespace swimscope::gui {
+namespace {
+
+/// Accusers in a sentence; the tool tip of the table names more.
+constexpr int kMaxSuspectersNamed = 5;
+
+struct NodeStatusText {
+    Q_DECLARE_TR_FUNCTIONS(NodeStatusText)
+};
+
+QString bold(const QString& text) {
+    return QStringLiteral("<b>%1</b> ").arg(text.toHtmlEscaped());
+}
+
+QString formatSuspecters(const NodeRecord& record) {
+    const QStringList names = record.suspecterNames().mid(0, kMaxSuspectersNamed);
+    const auto more = record.suspecterCount - static_cast<int>(names.size());
+    const QString all = TextFormat::list(names);
+    return more > 0 ? NodeStatusText::tr("%1 and %n more", nullptr, more).arg(all) : all;
+}
+
+QString describeSuspect(const NodeRecord& record, qint64 now) {
+    QString text = bold(NodeStatusText::tr("Suspect for %1.")
+                            .arg(TextFormat::age(now - record.since, record.sinceIsUpperBound)));
+    if (record.suspicionDeadline && *record.suspicionDeadline > now) {
+        text += NodeStatusText::tr("Declared dead in %1 unless it refutes.")
+                    .arg(TextFormat::duration(*record.suspicionDeadline - now)) +
+                QLatin1Char(' ');
+    }
+    if (!record.suspectedBy.empty()) {
+        text += NodeStatusText::tr("Accused by %1.").arg(formatSuspecters(record)).toHtmlEscaped();
+    }
+    return text;
+}
+
+QString describeDisputed(const NodeRecord& record, qint64 now) {
+    const QString age = TextFormat::age(now - record.since, record.sinceIsUpperBound);
+    const bool answers =
+        record.verdict.verdict == diagnosis::Verdict::Alive && !record.verdict.indirect;
+    return bold(NodeStatusText::tr("Disputed for %1.").arg(age)) +
+           (answers ? NodeStatusText::tr("It answers us, but %1 of %2 observers do not hold it "
+                                         "alive.")
+                          .arg(record.observerCount() - record.agreeingCount())
+                          .arg(record.observerCount())
+                    : NodeStatusText::tr("%1 of %2 observers hold it %3.")
+                          .arg(record.agreeingCount())
+                          .arg(record.observerCount())
+                          .arg(TextFormat::stateLabel(toMemberState({record.verdict.verdict}))));
+}
+
+QString describeDead(const NodeRecord& record, qint64 now) {
+    // A lab has a time of its own, in which only ages mean something.
+    const QString since =
+        bold(record.memberStatus
+                 ? NodeStatusText::tr("Dead since %1.")
+                       .arg(TextFormat::startTime(record.since, record.sinceIsUpperBound))
+                 : NodeStatusText::tr("Dead for %1.")
+                       .arg(TextFormat::age(now - record.since, record.sinceIsUpperBound)));
+    if (record.demo && !record.running) {
+        return since + NodeStatusText::tr("You stopped this demo node. Restart brings it back.");
+    }
+    if (!record.memberStatus) {
+        return since + NodeStatusText::tr("It answered no probe and did not refute in time.");
+    }
+    return record.suspectedBy.empty() ? since
+                                      : since + NodeStatusText::tr("Declared dead by %1.")
+                                                    .arg(formatSuspecters(record))
+                                                    .toHtmlEscaped();
+}
+
+QString describeState(const NodeRecord& record, qint64 now) {
+    switch (record.state()) {
+        case MemberState::Suspect:
+            return describeSuspect(record, now);
+        case MemberState::Dead:
+            return describeDead(record, now);
+        case MemberState::Left:
+            return bold(NodeStatusText::tr("Left %1 ago.")
+                            .arg(TextFormat::age(now - record.since, record.sinceIsUpperBound))) +
+                   NodeStatusText::tr("It said goodbye, so the others do not look for it.");
+        case MemberState::Disputed:
+            return describeDisputed(record, now);
+        case MemberState::Unknown:
+            return bold(NodeStatusText::tr("Unknown.")) +
+                   NodeStatusText::tr("Nobody who could tell has answered.");
+        case MemberState::Alive:
+            break;
+    }
+    return record.verdict.indirect
+               ? bold(NodeStatusText::tr("Not read.")) +
+                     NodeStatusText::tr(
+                         "Others hold it alive. It was not asked, or did not answer us.")
+               : QString();
+}
+
+}  // namespace
+
+QString nodeStatusText(const NodeRecord& record, qint64 now) {
+    QString text = describeState(record, now);
+    if (record.isAcknowledged()) {
+        text = text.trimmed() + QLatin1Char(' ') + NodeStatusText::tr("Acknowledged.");
+    }
+    if (!record.reapedAt) {
+        return text;
+    }
+    const auto since = [&record] {
+        return TextFormat::startTime(*record.reapedAt, record.reapedAtIsUpperBound);
+    };
+    const QString reaped =
+        !record.memberStatus ? NodeStatusText::tr("Our member has forgotten it.")
+        : record.memberStatus->serfStatus().empty()
+            ? NodeStatusText::tr("Forgotten by the cluster since %1.").arg(since())
+            : NodeStatusText::tr(
+                  "In no member's table since %1; the list of 'serf members' keeps it "
+                  "as %2.")
+                  .arg(since(), TextFormat::text(std::string(record.memberStatus->serfStatus()))
+                                    .toHtmlEscaped());
+    return text.isEmpty() ? reaped : text.trimmed() + QLatin1Char(' ') + reaped;
+}
+
+}  // namespace swimscope::gui

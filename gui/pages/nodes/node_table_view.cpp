@@ -1,0 +1,301 @@
+#include "gui/pages/nodes/node_table_view.h"
+
+#include <QGuiApplication>
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QMenu>
+
+#include "gui/models/nodes/node_columns.h"
+#include "gui/pages/nodes/node_delegate.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+/// Columns that are not shown at first: what a contact level never fills, and what its other
+/// columns leave no room for. Of Consul and Nomad what their own lists show stands in for the tags.
+QList<int> defaultHiddenColumns(AccessMode mode, const NodeTableModel& model) {
+    using Model = NodeTableModel;
+    QList<int> hidden{Model::Flaps};
+    for (int column = Model::Type; column <= Model::Segment; ++column) {
+        if (!model.hasColumnData(column)) {
+            hidden << column;
+        }
+    }
+    if (model.hasColumnData(Model::Type)) {
+        hidden << Model::Tags << Model::LastSeen;
+    }
+    switch (mode) {
+        case AccessMode::Join:
+            return hidden << Model::Agreement << Model::SuspectedBy << Model::LastSeen;
+        case AccessMode::ObserveTcp:
+            return hidden << Model::Rtt << Model::Loss << Model::Incarnation;
+        case AccessMode::Observe:
+            break;
+    }
+    return hidden << Model::Loss << Model::TimeInState << Model::Incarnation;
+}
+
+/// A pointer that has rested this long is not aiming at a row any more.
+constexpr int kUnfreezeDelayMs = 4000;
+/// A changed value stands out for one to two of these.
+constexpr int kHighlightIntervalMs = 250;
+
+}  // namespace
+
+NodeTableView::NodeTableView(QWidget* parent) : QTableView(parent) {
+    setUpTable(*this, QStringLiteral("nodeTable"));
+    setItemDelegate(new NodeDelegate(this));
+    setSelectionMode(QAbstractItemView::ExtendedSelection);
+    m_unfreezeTimer.setSingleShot(true);
+    m_unfreezeTimer.setInterval(kUnfreezeDelayMs);
+    connect(&m_unfreezeTimer, &QTimer::timeout, this, [this] { freezeOrder(false); });
+    m_highlightTimer.setInterval(kHighlightIntervalMs);
+    connect(&m_highlightTimer, &QTimer::timeout, this, [this] {
+        m_model->fadeHighlights();
+        if (!m_model->hasHighlights()) {
+            m_highlightTimer.stop();
+        }
+    });
+    setSortingEnabled(true);
+    horizontalHeader()->setSectionsMovable(true);
+    horizontalHeader()->setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(horizontalHeader(), &QHeaderView::customContextMenuRequested, this,
+            [this](const QPoint& pos) { showColumnMenu(horizontalHeader()->mapToGlobal(pos)); });
+    connect(this, &QTableView::doubleClicked, this,
+            [this] { Q_EMIT detailsRequested(QString(m_selected)); });
+    connect(horizontalHeader(), &QHeaderView::sectionResized, this, [this](int column) {
+        const bool dragged = QGuiApplication::mouseButtons() != Qt::NoButton && !m_fitting;
+        if (dragged && column == NodeTableModel::SuspectedBy) {
+            m_columnStates[m_columnSet.userResizedKey()] = true;
+        }
+    });
+    onLanguageChange(*this, [this] {
+        retranslate();
+        horizontalHeader()->viewport()->update();
+    });
+}
+
+void NodeTableView::setNodeModel(NodeTableModel* model) {
+    m_model = model;
+    // Headers sort on becoming sortable; the model's own order (trouble first) is the better start.
+    setSortingEnabled(false);
+    setModel(model);
+    horizontalHeader()->setSortIndicator(NodeTableModel::StateColumn, Qt::AscendingOrder);
+    setSortingEnabled(true);
+    resetColumns();
+    connect(model, &NodeTableModel::highlightsAdded, this, [this] {
+        if (!m_highlightTimer.isActive()) {
+            m_highlightTimer.start();
+        }
+    });
+    connect(model, &NodeTableModel::countsChanged, this, &NodeTableView::updateProductColumns);
+    connect(model, &QAbstractItemModel::modelReset, this, &NodeTableView::restoreSelection);
+    connect(model, &QAbstractItemModel::layoutChanged, this, &NodeTableView::restoreSelection);
+    connect(model, &QAbstractItemModel::rowsInserted, this, &NodeTableView::restoreSelection);
+}
+
+int NodeTableView::defaultWidth(int column) const {
+    return qRound(nodeColumn(column).width * qMax(1.0, fontMetrics().height() / 18.0));
+}
+
+void NodeTableView::fitColumns() {
+    constexpr int kSuspectedBy = NodeTableModel::SuspectedBy;
+    const QHeaderView& header = *horizontalHeader();
+    if (m_model == nullptr || header.hiddenSectionCount() == header.count()) {
+        return;
+    }
+    int index = header.count() - 1;
+    while (header.isSectionHidden(header.logicalIndex(index))) {
+        --index;
+    }
+    const int last = header.logicalIndex(index);
+    m_fitting = true;
+    if (!isColumnHidden(kSuspectedBy) && !m_columnStates.contains(m_columnSet.userResizedKey())) {
+        int spare = viewport()->width();
+        for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
+            const bool fixed = column != kSuspectedBy && column != last;
+            spare -= isColumnHidden(column) ? 0
+                     : fixed                ? columnWidth(column)
+                                            : defaultWidth(column);
+        }
+        setColumnWidth(kSuspectedBy, defaultWidth(kSuspectedBy) + qMax(0, spare) / 2);
+    }
+    // Qt does so when the table gets another size, and not when its columns do.
+    const int otherWidth = header.length() - columnWidth(last);
+    setColumnWidth(last, qMax(header.minimumSectionSize(), viewport()->width() - otherWidth));
+    m_fitting = false;
+}
+
+void NodeTableView::resizeEvent(QResizeEvent* event) {
+    QTableView::resizeEvent(event);
+    fitColumns();
+}
+
+void NodeTableView::resetColumns() {
+    for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
+        setColumnWidth(column, defaultWidth(column));
+    }
+    const QList<int> hidden = defaultHiddenColumns(m_columnSet.mode, *m_model);
+    for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
+        setColumnHidden(column, hidden.contains(column));
+    }
+    fitColumns();
+}
+
+QString NodeTableView::ColumnSet::key() const {
+    const auto modeName = [this] {
+        switch (mode) {
+            case AccessMode::Join:
+                return QStringLiteral("join");
+            case AccessMode::ObserveTcp:
+                return QStringLiteral("peek");
+            case AccessMode::Observe:
+                break;
+        }
+        return QStringLiteral("tap");
+    };
+    // What was kept of a table with other columns is of no use.
+    return QStringLiteral("%1-%2%3")
+        .arg(modeName())
+        .arg(int(NodeTableModel::ColumnCount))
+        .arg(product ? QStringLiteral("-product") : QString());
+}
+
+QString NodeTableView::ColumnSet::userResizedKey() const {
+    return key() + QStringLiteral("-accusers");
+}
+
+void NodeTableView::updateProductColumns() {
+    const bool product = m_model->hasColumnData(NodeTableModel::Type);
+    if (product != m_columnSet.product) {
+        m_columnStates[m_columnSet.key()] = horizontalHeader()->saveState();
+        m_columnSet.product = product;
+        restoreColumns();
+    }
+}
+
+void NodeTableView::setMode(AccessMode mode) {
+    if (mode == m_columnSet.mode) {
+        return;
+    }
+    m_columnStates[m_columnSet.key()] = horizontalHeader()->saveState();
+    m_columnSet.mode = mode;
+    restoreColumns();
+}
+
+void NodeTableView::restoreColumns() {
+    const QByteArray state = m_columnStates.value(m_columnSet.key()).toByteArray();
+    const int sorted = horizontalHeader()->sortIndicatorSection();
+    const Qt::SortOrder order = horizontalHeader()->sortIndicatorOrder();
+    if (state.isEmpty() || !horizontalHeader()->restoreState(state)) {
+        resetColumns();
+    } else if (sorted != horizontalHeader()->sortIndicatorSection() ||
+               order != horizontalHeader()->sortIndicatorOrder()) {
+        sortByColumn(horizontalHeader()->sortIndicatorSection(),
+                     horizontalHeader()->sortIndicatorOrder());
+    }
+}
+
+QVariantMap NodeTableView::columnStates() const {
+    QVariantMap states = m_columnStates;
+    states[m_columnSet.key()] = horizontalHeader()->saveState();
+    return states;
+}
+
+void NodeTableView::setColumnStates(const QVariantMap& states) {
+    m_columnStates = states;
+    restoreColumns();
+}
+
+void NodeTableView::selectNode(const QString& name) {
+    m_selected = name;
+    restoreSelection();
+}
+
+void NodeTableView::restoreSelection() {
+    const int row = m_model == nullptr || m_selected.isEmpty() ? -1 : m_model->rowOf(m_selected);
+    if (row < 0) {
+        return;
+    }
+    if (currentIndex().row() != row || !selectionModel()->isRowSelected(row)) {
+        m_restoring = true;
+        // Not selectRow(), which a held Ctrl or Shift turns into something else.
+        selectionModel()->setCurrentIndex(
+            m_model->index(row, qMax(0, currentIndex().column())),
+            QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+        m_restoring = false;
+    }
+}
+
+void NodeTableView::currentChanged(const QModelIndex& current, const QModelIndex& previous) {
+    QTableView::currentChanged(current, previous);
+    const QString name = current.data(NodeTableModel::NodeNameRole).toString();
+    if (m_restoring || name.isEmpty() || name == m_selected) {
+        return;
+    }
+    m_selected = name;
+    Q_EMIT nodeSelected(name);
+}
+
+void NodeTableView::rowsAboutToBeRemoved(const QModelIndex& parent, int first, int last) {
+    if (currentIndex().row() >= first && currentIndex().row() <= last) {
+        selectionModel()->clear();
+    }
+    QTableView::rowsAboutToBeRemoved(parent, first, last);
+}
+
+void NodeTableView::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
+        Q_EMIT detailsRequested(QString(m_selected));
+        event->accept();
+    } else {
+        QTableView::keyPressEvent(event);
+    }
+}
+
+void NodeTableView::showColumnMenu(const QPoint& globalPos) {
+    QMenu menu(this);
+    menu.setObjectName(QStringLiteral("columnMenu"));
+    menu.setAccessibleName(tr("Columns"));
+    menu.setToolTipsVisible(true);
+    const int visible = horizontalHeader()->count() - horizontalHeader()->hiddenSectionCount();
+    for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
+        QAction* action = menu.addAction(model()->headerData(column, Qt::Horizontal).toString());
+        action->setCheckable(true);
+        action->setChecked(!isColumnHidden(column));
+        // Without a header there is nothing left to bring the others back.
+        setDisabledReason(*action, visible > 1 || isColumnHidden(column)
+                                       ? QString()
+                                       : tr("One column always stays"));
+        connect(action, &QAction::toggled, this,
+                [this, column](bool checked) { setColumnHidden(column, !checked); });
+    }
+    menu.exec(globalPos);
+}
+
+void NodeTableView::freezeOrder(bool frozen) {
+    frozen ? m_unfreezeTimer.start() : m_unfreezeTimer.stop();
+    if (m_model != nullptr) {
+        m_model->setOrderFrozen(frozen);
+    }
+}
+
+void NodeTableView::mouseMoveEvent(QMouseEvent* event) {
+    QTableView::mouseMoveEvent(event);
+    freezeOrder(true);
+}
+
+void NodeTableView::leaveEvent(QEvent* event) {
+    QTableView::leaveEvent(event);
+    freezeOrder(false);
+}
+
+void NodeTableView::retranslate() {
+    setAccessibleName(tr("Nodes of the cluster"));
+    setAccessibleDescription(tr("One row a node, the ones in trouble first"));
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_node_table_view.cpp"

@@ -1,0 +1,165 @@
+#include "gui/pages/nodes/nodes_page.h"
+
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include "gui/models/export/node_export.h"
+#include "gui/models/filter/filter_tokens.h"
+#include "gui/models/nodes/node_table_model.h"
+#include "gui/pages/nodes/node_table_view.h"
+#include "gui/widgets/tables/filter_bar.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+
+NodesPage::NodesPage(NodeTableModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
+    setObjectName(QStringLiteral("nodesView"));
+    m_filter = new FilterBar(this);
+    m_notAlive = m_filter->addChip(QStringLiteral("chipNotAlive"), QStringLiteral("!state:alive"));
+    m_suspects = m_filter->addChip(QStringLiteral("chipSuspect"), QStringLiteral("state:suspect"));
+    m_columns = makeIconButton(this, QStringLiteral("columnsButton"), QStringLiteral("columns"));
+    m_filter->addTool(m_columns);
+    m_table = new NodeTableView(this);
+    m_table->setNodeModel(&model);
+
+    m_empty = new QWidget(m_table->viewport());
+    m_empty->setObjectName(QStringLiteral("nodesEmpty"));
+    m_emptyText = makeLabel(m_empty, QStringLiteral("nodesEmptyText"), TypeRole::Body, "secondary");
+    m_clearFilter = makeButton(m_empty, QStringLiteral("clearFilterButton"));
+    auto* line = new QHBoxLayout(m_empty);
+    line->setContentsMargins(8, 12, 8, 12);
+    line->setSpacing(12);
+    line->addWidget(m_emptyText);
+    line->addWidget(m_clearFilter);
+    line->addStretch(1);
+
+    auto* column = makeColumn(this);
+    column->addWidget(m_filter);
+    column->addWidget(m_table, 1);
+
+    m_filter->setCompleter([this](const QString& upToCursor) {
+        return completeFilter(upToCursor, m_model.vocabulary());
+    });
+    connect(m_filter, &FilterBar::filterChanged, this, &NodesPage::applyFilter);
+    connect(m_filter, &FilterBar::exitRequested, m_table, qOverload<>(&QWidget::setFocus));
+    connect(m_clearFilter, &QPushButton::clicked, this, [this] { m_filter->setText({}); });
+    connect(m_columns, &QToolButton::clicked, this, [this] {
+        m_table->showColumnMenu(m_columns->mapToGlobal(QPoint(0, m_columns->height())));
+    });
+    connect(&model, &NodeTableModel::countsChanged, this, &NodesPage::refresh);
+    connect(&model, &QAbstractItemModel::rowsInserted, this, &NodesPage::refresh);
+    connect(&model, &QAbstractItemModel::rowsRemoved, this, &NodesPage::refresh);
+    connect(&model, &QAbstractItemModel::modelReset, this, &NodesPage::refresh);
+    connect(&model, &QAbstractItemModel::layoutChanged, this, &NodesPage::refresh);
+    onLanguageChange(*this, [this] { retranslate(); });
+}
+
+void NodesPage::focusFilter() {
+    m_filter->focusField();
+}
+
+void NodesPage::setFilter(const QString& text) {
+    m_filter->setText(text);
+}
+
+void NodesPage::revealNode(const QString& name) {
+    if (m_model.rowOf(name) < 0 && m_model.record(name) != nullptr) {
+        setFilter({});
+    }
+}
+
+ExportTable NodesPage::plainRows(Rows which) const {
+    return exportNodes(m_model, rowIndexes(*m_table, which));
+}
+
+TablePage::RowContext NodesPage::rowContext() const {
+    const QString name = m_table->selectedNode();
+    const NodeRecord* node = m_model.record(name);
+    return {{name},
+            node ? nodeFilterTerm(*node, m_table->currentIndex().column(), m_model.referenceTime())
+                 : QString()};
+}
+
+QStringList NodesPage::selectedMembers() const {
+    QStringList names;
+    for (const int row : rowIndexes(*m_table, Rows::Selected)) {
+        names << m_model.index(row, 0).data(NodeTableModel::NodeNameRole).toString();
+    }
+    return names;
+}
+
+void NodesPage::filterBy(const QString& term) {
+    setFilter(appendFilterTerm(m_filter->text(), term));
+}
+
+QStringList NodesPage::filterHistory() const {
+    return m_filter->history();
+}
+
+void NodesPage::setFilterHistory(const QStringList& filters) {
+    m_filter->setHistory(filters);
+}
+
+void NodesPage::applyFilter(const QString& text) {
+    const QString error = m_model.setFilter(text);
+    m_filter->setError(error, m_model.isFilterIncomplete() ? FilterBar::ErrorKind::Incomplete
+                                                           : FilterBar::ErrorKind::Invalid);
+    if (!error.isEmpty()) {
+        // What is not understood filters nothing; rows of an earlier filter would look like its
+        // own.
+        m_model.setFilter({});
+    }
+    refresh();
+}
+
+void NodesPage::refresh() {
+    const int total = m_model.totalCount();
+    const int visibleCount = m_model.rowCount();
+    m_filter->setCount(visibleCount == total
+                           ? tr("%n node(s)", nullptr, total)
+                           : tr("%1 of %n node(s)", nullptr, total).arg(visibleCount));
+    const int suspects = m_model.countByState(MemberState::Suspect);
+    const int notAlive = total - m_model.countByState(MemberState::Alive);
+    m_notAlive->setText(tr("not alive %1").arg(notAlive));
+    m_suspects->setText(tr("suspect %1").arg(suspects));
+    const QString stoppedViewpoint = m_model.stoppedViewpoint();
+    m_emptyText->setText(!stoppedViewpoint.isEmpty()
+                             ? tr("%1 does not run; it knows nobody.").arg(stoppedViewpoint)
+                         : total == 0 ? tr("No nodes yet. They appear as soon as a member answers.")
+                                      : tr("0 of %n node(s) match the filter.", nullptr, total));
+    m_clearFilter->setVisible(total > 0);
+    m_empty->setVisible(visibleCount == 0);
+}
+
+void NodesPage::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    m_empty->setGeometry(0, 0, m_table->viewport()->width(), m_empty->sizeHint().height());
+}
+
+void NodesPage::retranslate() {
+    setAccessibleName(tr("Nodes"));
+    m_filter->setPlaceholder(tr("Filter, such as state:suspect rtt>50"));
+    m_filter->setHelp(
+        tr("state:disputed  name~web  tag.role:db  rtt>50  loss>=1  inc>3  flaps>2\n"
+           "agree:split or agree<100: not all observers agree (percent)\n"
+           "accuser:web-1: who suspects it or declared it dead\n"
+           "heard>10s: nothing proved for that long that it lives (ms, s, m, h, d)\n"
+           "blank is and, | is or, ! is not, brackets group"));
+    m_notAlive->setToolTip(tr("Show only nodes that are not alive"));
+    m_suspects->setToolTip(tr("Show only suspects"));
+    m_notAlive->setAccessibleName(m_notAlive->toolTip());
+    m_suspects->setAccessibleName(m_suspects->toolTip());
+    m_columns->setToolTip(tr("Columns"));
+    m_columns->setAccessibleName(tr("Columns"));
+    m_clearFilter->setText(tr("Clear filter"));
+    m_clearFilter->setAccessibleName(tr("Clear filter"));
+    m_emptyText->setAccessibleName(tr("Why the table is empty"));
+    refresh();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_nodes_page.cpp"

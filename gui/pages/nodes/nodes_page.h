@@ -1,0 +1,55 @@
+#pragma once
+
+#include <QWidget>
+
+#include "gui/pages/table_page.h"
+
+class QLabel;
+class QPushButton;
+class QToolButton;
+
+namespace swimscope::gui {
+
+class FilterBar;
+class NodeTableModel;
+class NodeTableView;
+
+/// The Nodes page: filter, table, and the sentence that stands in for an empty table.
+class NodesPage final : public QWidget, public TablePage {
+    Q_OBJECT
+
+public:
+    explicit NodesPage(NodeTableModel& model, QWidget* parent = nullptr);
+    NodeTableView& table() { return *m_table; }
+    void focusFilter();
+    void setFilter(const QString& text);
+    /// Clears a filter that hides this node.
+    void revealNode(const QString& name);
+    ExportTable plainRows(Rows which) const override;
+    RowContext rowContext() const override;
+    QStringList selectedMembers() const override;
+    void filterBy(const QString& term) override;
+    /// Filters used before, the newest first.
+    QStringList filterHistory() const;
+    void setFilterHistory(const QStringList& filters);
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    void applyFilter(const QString& text);
+    void refresh();
+    void retranslate();
+
+    NodeTableModel& m_model;
+    FilterBar* m_filter;
+    NodeTableView* m_table;
+    QToolButton* m_notAlive;
+    QToolButton* m_suspects;
+    QToolButton* m_columns;
+    QWidget* m_empty;
+    QLabel* m_emptyText;
+    QPushButton* m_clearFilter;
+};
+
+}  // namespace swimscope::gui

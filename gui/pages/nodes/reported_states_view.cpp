@@ -1,0 +1,180 @@
+#include "gui/pages/nodes/reported_states_view.h"
+
+#include <QEvent>
+#include <QFontMetrics>
+#include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QLabel>
+#include <QListView>
+#include <QPainter>
+#include <QPushButton>
+#include <QStyledItemDelegate>
+#include <QVBoxLayout>
+#include <utility>
+
+#include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/tables/cell_paint.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kReportRowHeight = 24;
+constexpr int kReportGlyphSize = 12;
+constexpr int kReportIndent = 20;
+constexpr int kReportGap = 8;
+constexpr int kMaxVisibleRows = 8;
+
+/// Glyph, who, what, how it came to say so, and for how long.
+class ReportedStateDelegate final : public QStyledItemDelegate {
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option,
+               const QModelIndex& index) const override {
+        const auto* report = static_cast<const ReportedStateRow*>(
+            index.data(ReportedStateModel::EntryRole).value<const void*>());
+        if (report == nullptr) {
+            return;
+        }
+        painter->save();
+        paintReportBackground(*painter, option);
+        const MemberState state =
+            report->listed ? toMemberState(report->state) : MemberState::Unknown;
+        const QRect row = option.rect.adjusted(1, 0, -1, 0);
+        paintGlyph(*painter,
+                   QRectF(row.left(), row.center().y() - kReportGlyphSize / 2.0, kReportGlyphSize,
+                          kReportGlyphSize),
+                   glyphOf(state), /*stale=*/!report->isResponding);
+        const QFont body = typeFont(TypeRole::Body);
+        const QFont small = typeFont(TypeRole::Small);
+        const QRect texts = row.adjusted(kReportIndent, 0, 0, 0);
+        const int name = texts.width() * 36 / 100;
+        const QString age = index.data(ReportedStateModel::AgeRole).toString();
+        const int ageWidth = QFontMetrics(small).horizontalAdvance(age) + 4;
+        paintRuns(*painter, QRect(texts.left(), texts.top(), name - kReportGap, texts.height()),
+                  {{elideMiddle(report->observer, body, name - kReportGap),
+                    report->isResponding ? theme().text : theme().text3, body}});
+        const int left = texts.left() + name;
+        const int available = texts.right() - ageWidth - left;
+        const QString stateLabel = index.data(ReportedStateModel::StateTextRole).toString();
+        const QString remark =
+            QStringLiteral("  ") + index.data(ReportedStateModel::RemarkRole).toString();
+        // Half a remark says nothing; the pointer brings up the whole of it.
+        const bool fits = QFontMetrics(body).horizontalAdvance(stateLabel) +
+                              QFontMetrics(small).horizontalAdvance(remark) <=
+                          available;
+        paintRuns(
+            *painter, QRect(left, texts.top(), available, texts.height()),
+            {{stateLabel, report->isResponding ? stateColors(state).text : theme().text3, body},
+             {fits ? remark : QString(), report->metadataDiffers ? theme().confT : theme().text2,
+              small}});
+        paintRunsRight(*painter, texts, {{age, theme().text3, small}});
+        painter->restore();
+    }
+
+    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override {
+        return {100, gui::scaled(kReportRowHeight)};
+    }
+
+private:
+    static void paintReportBackground(QPainter& painter, const QStyleOptionViewItem& option) {
+        const bool focused = option.state.testFlag(QStyle::State_HasFocus);
+        if (option.state.testFlag(QStyle::State_MouseOver)) {
+            painter.fillRect(option.rect, theme().hover);
+        }
+        if (focused) {
+            painter.setPen(QPen(theme().focus, 1));
+            painter.drawRect(option.rect.adjusted(0, 0, -1, -1));
+        }
+    }
+};
+
+}  // namespace
+
+ReportedStatesView::ReportedStatesView(QWidget* parent) : QWidget(parent) {
+    setObjectName(QStringLiteral("whoSays"));
+    m_title = makeLabel(this, QStringLiteral("whoSaysTitle"), TypeRole::Heading);
+    m_count = makeLabel(this, QStringLiteral("whoSaysCount"), TypeRole::Small, "secondary");
+    m_count->setWordWrap(true);
+    m_all = makeButton(this, QStringLiteral("whoSaysAll"), "link");
+    // The list cannot be scrolled sideways.
+    m_title->setMinimumWidth(1);
+    m_all->setMinimumWidth(1);
+    m_list = new QListView(this);
+    m_list->setObjectName(QStringLiteral("whoSaysList"));
+    m_list->setModel(&m_model);
+    m_list->setItemDelegate(new ReportedStateDelegate(m_list));
+    m_list->setFrameShape(QFrame::NoFrame);
+    m_list->setUniformItemSizes(true);
+    m_list->setMouseTracking(true);
+    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_list->viewport()->setAutoFillBackground(false);
+    m_list->viewport()->setCursor(Qt::PointingHandCursor);
+    m_list->installEventFilter(this);
+    auto* header = new QHBoxLayout;
+    header->addWidget(m_title);
+    header->addStretch(1);
+    header->addWidget(m_all);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(2);
+    column->addLayout(header);
+    column->addWidget(m_count);
+    column->addWidget(m_list);
+    connect(m_list, &QListView::clicked, this, &ReportedStatesView::activateRow);
+    connect(m_all, &QPushButton::clicked, this, [this] { Q_EMIT observerSelected({}); });
+    onLanguageChange(*this, [this] { retranslate(); });
+}
+
+void ReportedStatesView::setReports(std::vector<ReportedStateRow> reports, qint64 now) {
+    m_model.setEntries(std::move(reports), now);
+    const int rows = m_model.rowCount();
+    setVisible(rows > 0);
+    m_list->setFixedHeight(qMin(rows, kMaxVisibleRows) * scaled(kReportRowHeight));
+    showCount();
+}
+
+void ReportedStatesView::showCount() {
+    const int dissenters = m_model.dissenterCount();
+    m_count->setText(dissenters > 0
+                         ? tr("%1 of %n observer(s) differ from most", nullptr, m_model.rowCount())
+                               .arg(dissenters)
+                         : tr("all observers hold the same"));
+    m_count->setAccessibleName(m_count->text());
+}
+
+void ReportedStatesView::activateRow(const QModelIndex& index) {
+    if (index.isValid()) {
+        Q_EMIT observerSelected(index.data(ReportedStateModel::ObserverRole).toString());
+    }
+}
+
+bool ReportedStatesView::eventFilter(QObject* watched, QEvent* event) {
+    if (watched == m_list && event->type() == QEvent::KeyPress) {
+        const int key = static_cast<QKeyEvent*>(event)->key();
+        if (key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Space) {
+            activateRow(m_list->currentIndex());
+            return true;
+        }
+    }
+    return QWidget::eventFilter(watched, event);
+}
+
+void ReportedStatesView::retranslate() {
+    setAccessibleName(tr("Who says what"));
+    m_title->setText(tr("Who says what"));
+    m_all->setText(tr("Show in Beliefs"));
+    m_all->setAccessibleName(tr("Show this node in the Beliefs view"));
+    m_list->setAccessibleName(tr("What each observer says of the node"));
+    m_list->setToolTip(tr("Press a row to see it in the Beliefs view"));
+    m_list->viewport()->update();
+    showCount();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_reported_states_view.cpp"

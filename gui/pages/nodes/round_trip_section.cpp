@@ -1,0 +1,63 @@
+#include "gui/pages/nodes/round_trip_section.h"
+
+#include <QLabel>
+#include <QLocale>
+#include <QVBoxLayout>
+#include <optional>
+
+#include "gui/models/common/text_format.h"
+#include "gui/widgets/charts/rtt_chart.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+QString formatTwoDecimals(std::optional<double> value) {
+    return value ? QLocale().toString(*value, 'f', 2) : TextFormat::placeholder();
+}
+
+}  // namespace
+
+RoundTripSection::RoundTripSection(QWidget* parent) : QWidget(parent) {
+    setObjectName(QStringLiteral("rttSection"));
+    QLabel* title = makeLabel(this, QStringLiteral("rttTitle"), TypeRole::Heading);
+    m_statistics = makeLabel(this, QStringLiteral("rttNumbers"), TypeRole::Small, "secondary");
+    m_statistics->setWordWrap(true);
+    m_chart = new RttChart(this);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(4);
+    column->addWidget(title);
+    column->addWidget(m_statistics);
+    column->addWidget(m_chart);
+    onLanguageChange(*title, [title] { title->setText(tr("Round trip")); });
+}
+
+void RoundTripSection::showNode(const NodeRecord& record, qint64 now) {
+    m_chart->setSamples(record.rtt, now);
+    m_chart->setVisible(!record.isLocal);
+    // Who only reads tables measures nothing, and whoever has left owes no answer.
+    setVisible(record.state() != MemberState::Left && (!record.isPolled || !record.rtt.empty()));
+    m_statistics->setText(formatStatistics(record));
+}
+
+QString RoundTripSection::formatStatistics(const NodeRecord& record) {
+    const RttSummary summary = record.rttSummary();
+    if (record.isLocal) {
+        return tr("we do not ping ourselves");
+    }
+    if (summary.samples == 0) {
+        return tr("no samples");
+    }
+    const QString times =
+        tr("min %1  median %2  p99 %3 ms")
+            .arg(formatTwoDecimals(summary.min), formatTwoDecimals(summary.median),
+                 formatTwoDecimals(summary.p99));
+    return summary.lossPercent
+               ? tr("%1  loss %2 %").arg(times, TextFormat::percent(summary.lossPercent))
+               : times;
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_round_trip_section.cpp"

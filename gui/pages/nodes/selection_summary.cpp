@@ -1,0 +1,92 @@
+#include "gui/pages/nodes/selection_summary.h"
+
+#include <QDateTime>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/nodes/node_table_model.h"
+#include "gui/models/nodes/node_text.h"
+#include "gui/pages/nodes/node_status_text.h"
+#include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kSummaryHeight = 34;
+
+/// The sentence of the details; a healthy node has none, so its facts stand in.
+QString summaryText(const NodeRecord& record, qint64 now) {
+    QString text = nodeStatusText(record, now);
+    if (!text.isEmpty()) {
+        return text;
+    }
+    return QStringLiteral("%1 %2  ·  %3")
+        .arg(stateText(record), TextFormat::age(now - record.since, record.sinceIsUpperBound),
+             record.address)
+        .toHtmlEscaped();
+}
+
+}  // namespace
+
+SelectionSummary::SelectionSummary(const NodeTableModel& model, QWidget* parent)
+    : QFrame(parent), m_model(model) {
+    setObjectName(QStringLiteral("selectionSummary"));
+    setScaledHeight(*this, kSummaryHeight);
+    m_glyph = new GlyphLabel(Glyph::Unknown, 14, this);
+    m_name = makeLabel(this, QStringLiteral("summaryName"), TypeRole::Heading);
+    m_summary = makeLabel(this, QStringLiteral("summarySentence"));
+    m_summary->setTextFormat(Qt::RichText);
+    m_summary->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_details = makeButton(this, QStringLiteral("summaryDetails"), "link");
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(12, 0, 12, 0);
+    row->setSpacing(10);
+    row->addWidget(m_glyph);
+    row->addWidget(m_name);
+    row->addWidget(m_summary, 1);
+    row->addWidget(m_details);
+    connect(m_details, &QPushButton::clicked, this, &SelectionSummary::detailsRequested);
+    onLanguageChange(*this, [this] { retranslate(); });
+}
+
+void SelectionSummary::setNode(const QString& name) {
+    m_node = name;
+    tick(m_model.referenceTime());
+}
+
+void SelectionSummary::setDetailsOpen(bool open) {
+    m_detailsOpen = open;
+    tick(m_model.referenceTime());
+}
+
+void SelectionSummary::tick(qint64 now) {
+    const NodeRecord* record = m_node.isEmpty() ? nullptr : m_model.record(m_node);
+    setVisible(record != nullptr && !m_detailsOpen);
+    if (record == nullptr) {
+        return;
+    }
+    const bool alive = record->state() == MemberState::Alive;
+    setStyleProperty(*this, "panel", alive ? QStringLiteral("foot") : QString());
+    setStyleProperty(*this, "banner",
+                     alive ? QString() : QString::fromLatin1(memberStateName(record->state())));
+    m_glyph->setGlyph(glyphOf(record->state()));
+    m_name->setText(record->name);
+    m_name->setAccessibleName(record->name);
+    m_summary->setText(summaryText(*record, now));
+    m_summary->setAccessibleName(m_summary->text());
+}
+
+void SelectionSummary::retranslate() {
+    setAccessibleName(tr("Selected node"));
+    m_details->setText(tr("Details  F9"));
+    m_details->setAccessibleName(tr("Open the details of this node"));
+    tick(m_model.referenceTime());
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_selection_summary.cpp"

@@ -1,0 +1,228 @@
+#include "gui/pages/row_menu.h"
+
+#include <QAbstractButton>
+#include <QAbstractScrollArea>
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QMenu>
+#include <QShortcut>
+#include <algorithm>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/member_views/member_views_model.h"
+#include "gui/models/nodes/node_table_model.h"
+#include "gui/models/status/cluster_headline.h"
+#include "gui/models/status/session_status.h"
+#include "gui/pages/table_page.h"
+#include "gui/widgets/style/icons.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+/// A finding may be about thousands.
+constexpr qsizetype kMaxMenuNodes = 12;
+/// In pixels at normal zoom; a peer's words may be long.
+constexpr int kMaxMenuTextWidth = 280;
+
+/// A peer's words as a menu shows them: no mnemonic, and not wider than a menu may be.
+QString menuText(const QMenu& menu, const QString& text) {
+    return elideMiddle(text.simplified(), menu.font(), scaled(kMaxMenuTextWidth))
+        .replace(QLatin1Char('&'), QLatin1String("&&"));
+}
+
+QMenu* addMenu(QMenu& menu, const QString& member) {
+    QMenu* inner = menu.addMenu(menuText(menu, member));
+    inner->setToolTipsVisible(true);
+    inner->menuAction()->setToolTip(TextFormat::toolTip(member));
+    return inner;
+}
+
+}  // namespace
+
+RowMenu::RowMenu(const NodeTableModel& nodes, const MemberViewsModel& memberViews,
+                 const SessionStatus& status, QObject* parent)
+    : QObject(parent), m_nodes(nodes), m_memberViews(memberViews), m_status(status) {
+    setObjectName(QStringLiteral("rowMenus"));
+}
+
+void RowMenu::attach(QAbstractScrollArea& view, TablePage& page, SideBar::View pageId) {
+    const auto openAt = [this, &view, &page, pageId](const QPoint& at) {
+        open(view, page, pageId, at);
+    };
+    view.setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(&view, &QWidget::customContextMenuRequested, this, openAt);
+    // The menu key asks by itself, at the same place.
+    connect(new QShortcut(Qt::SHIFT | Qt::Key_F10, &view, nullptr, nullptr, Qt::WidgetShortcut),
+            &QShortcut::activated, this, [&view, openAt] {
+                openAt(view.inputMethodQuery(Qt::ImCursorRectangle).toRect().center());
+            });
+    connect(new QShortcut(QKeySequence::Copy, &view, nullptr, nullptr, Qt::WidgetShortcut),
+            &QShortcut::activated, this, [&page] { copyRows(page, CopyFormat::Text); });
+}
+
+void RowMenu::copyRows(const TablePage& page, CopyFormat format) {
+    const QString text = format == CopyFormat::Json
+                             ? toJson(page.plainRows(TablePage::Rows::Selected))
+                             : page.selectedText();
+    if (!text.isEmpty()) {
+        QGuiApplication::clipboard()->setText(text);
+    }
+}
+
+void RowMenu::open(QAbstractScrollArea& view, TablePage& page, SideBar::View pageId,
+                   const QPoint& at) {
+    if (page.plainRows(TablePage::Rows::Selected).count == 0) {
+        return;
+    }
+    QMenu menu(&view);
+    menu.setObjectName(QStringLiteral("rowMenu"));
+    menu.setAccessibleName(tr("Row"));
+    menu.setToolTipsVisible(true);
+    const QStringList members = page.rowContext().members;
+    if (members.size() < 2) {
+        addNodeActions(menu, members.value(0), pageId);
+    }
+    for (qsizetype i = 0; members.size() > 1 && i < std::min(members.size(), kMaxMenuNodes); ++i) {
+        QMenu& inner = *addMenu(menu, members[i]);
+        addNodeActions(inner, members[i], pageId);
+        addAcknowledgeActions(inner, {members[i]});
+    }
+    if (members.size() > kMaxMenuNodes) {
+        menu.addAction(tr("and %n more", nullptr, static_cast<int>(members.size() - kMaxMenuNodes)))
+            ->setEnabled(false);
+    }
+    addAcknowledgeActions(menu, page.selectedMembers());
+    menu.addSeparator();
+    addRowActions(menu, page);
+    const QRect inside = view.viewport()->rect();
+    menu.exec(view.viewport()->mapToGlobal(
+        QPoint(std::clamp(at.x(), 0, inside.right()), std::clamp(at.y(), 0, inside.bottom()))));
+}
+
+void RowMenu::addNodeActions(QMenu& menu, const QString& member, SideBar::View pageId) {
+    const NodeRecord* node = m_nodes.record(member);
+    const QString unknown = member.isEmpty()  ? tr("This row is about no member")
+                            : node == nullptr ? tr("Nodes does not list it")
+                                              : QString();
+    const auto add = [&](const char* iconName, const QString& text, Request request,
+                         const QString& disabledReason = {}) {
+        QAction* action = menu.addAction(icon(QLatin1String(iconName)), text, this,
+                                         [this, request, member] { (this->*request)(member); });
+        setDisabledReason(*action, unknown.isEmpty() ? disabledReason : unknown);
+    };
+    if (pageId == SideBar::Nodes) {
+        add("details", tr("Show d&etails"), &RowMenu::detailsRequested);
+    } else {
+        add("nodes", tr("Show in &Nodes"), &RowMenu::nodeRequested);
+    }
+    if (pageId != SideBar::MemberViews) {
+        add("beliefs", tr("Show in &Beliefs"), &RowMenu::memberViewsRequested,
+            m_memberViews.containsNode(member) ? QString() : tr("No table that was read lists it"));
+    }
+    add("peek", tr("&Peek from here"), &RowMenu::fetchRequested,
+        node ? fetchDisabledReason(*node) : QString());
+    const QString address = node ? node->address : QString();
+    setDisabledReason(
+        *menu.addAction(icon(QStringLiteral("copy")), tr("Copy &address"), this,
+                        [address] { QGuiApplication::clipboard()->setText(address); }),
+        unknown.isEmpty() && address.isEmpty() ? noAddressReason() : unknown);
+    menu.addSeparator();
+    add("send", tr("P&ing now"), &RowMenu::pingRequested,
+        node ? pingDisabledReason(*node) : QString());
+    add("messages", tr("Send a &message…"), &RowMenu::messageRequested,
+        node ? messageDisabledReason(*node) : QString());
+    if (node != nullptr && node->demo) {
+        node->running ? add("kill", tr("&Kill this node"), &RowMenu::killRequested)
+                      : add("restart", tr("&Restart this node"), &RowMenu::restartRequested);
+    }
+}
+
+void RowMenu::addAcknowledgeActions(QMenu& menu, const QStringList& members) {
+    for (const bool acknowledge : {true, false}) {
+        QStringList nodes = members;
+        nodes.removeIf([this, acknowledge](const QString& member) {
+            const NodeRecord* node = m_nodes.record(member);
+            return node == nullptr || !node->memberStatus ||
+                   node->memberStatus->verdict() != diagnosis::Verdict::Dead ||
+                   node->isAcknowledged() == acknowledge;
+        });
+        if (nodes.isEmpty()) {
+            continue;
+        }
+        QAction* action = menu.addAction(
+            icon(acknowledge ? QStringLiteral("check") : QStringLiteral("undo")),
+            acknowledge ? tr("Ackn&owledge") : tr("&Undo acknowledgment"), this,
+            [this, nodes, acknowledge] { Q_EMIT acknowledgeRequested(nodes, acknowledge); });
+        action->setToolTip(acknowledgeTip());
+    }
+}
+
+void RowMenu::updateAcknowledgeButton(QAbstractButton& button, const DeadNodes& nodes) {
+    button.setVisible(!nodes.names.isEmpty());
+    button.setText(nodes.acknowledged ? tr("Undo acknowledgment") : tr("Acknowledge"));
+    button.setAccessibleName(button.text());
+    button.setToolTip(acknowledgeTip());
+}
+
+QString RowMenu::acknowledgeTip() {
+    return tr("An acknowledged node is still shown as dead, but raises no alert.");
+}
+
+void RowMenu::addRowActions(QMenu& menu, TablePage& page) const {
+    if (const std::optional<QString> term = page.rowContext().filterTerm) {
+        QAction* filter =
+            menu.addAction(icon(QStringLiteral("filter")),
+                           term->isEmpty() ? tr("&Filter by this")
+                                           : tr("&Filter by this: %1").arg(menuText(menu, *term)),
+                           this, [&page, term = *term] { page.filterBy(term); });
+        setDisabledReason(*filter,
+                          term->isEmpty() ? tr("No filter can say what stands here") : QString());
+        if (!term->isEmpty()) {
+            filter->setToolTip(TextFormat::toolTip(*term));
+        }
+    }
+    menu.addAction(icon(QStringLiteral("copy")), tr("&Copy rows"), this,
+                   [&page] { copyRows(page, CopyFormat::Text); });
+    menu.addAction(tr("Copy rows as &JSON"), this, [&page] { copyRows(page, CopyFormat::Json); });
+}
+
+QString RowMenu::noAddressReason() {
+    return tr("Nobody knows its address");
+}
+
+QString RowMenu::noSessionReason() const {
+    switch (m_status.phase()) {
+        case SessionStatus::Phase::Offline:
+        case SessionStatus::Phase::Leaving:
+        case SessionStatus::Phase::Ended:
+            return tr("The session has ended");
+        default:
+            return {};
+    }
+}
+
+QString RowMenu::fetchDisabledReason(const NodeRecord& node) const {
+    return m_status.lab() != LabKind::None ? tr("A lab shows every table without asking")
+           : node.address.isEmpty()        ? noAddressReason()
+                                           : noSessionReason();
+}
+
+QString RowMenu::pingDisabledReason(const NodeRecord& node) const {
+    return m_status.lab() == LabKind::Simulation
+               ? tr("A simulated node probes in turn and cannot be asked to.")
+               : messageDisabledReason(node);
+}
+
+QString RowMenu::messageDisabledReason(const NodeRecord& node) const {
+    return node.isPolled  ? tr("This session only reads: it sends nothing by hand")
+           : node.isLocal ? tr("This is our own member")
+                          : noSessionReason();
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_row_menu.cpp"

@@ -1,0 +1,72 @@
+#pragma once
+
+#include <QObject>
+#include <QString>
+#include <QStringList>
+
+#include "gui/pages/frame/side_bar.h"
+
+class QAbstractButton;
+class QAbstractScrollArea;
+class QMenu;
+
+namespace swimscope::gui {
+
+class MemberViewsModel;
+class NodeTableModel;
+class SessionStatus;
+class TablePage;
+struct DeadNodes;
+struct NodeRecord;
+
+/// The menu of a row, the same on every page: what can be done with the members that the row is
+/// about, then with the row. Opens by a right click, the menu key and Shift+F10, and Ctrl+C copies.
+/// What cannot be done says why.
+class RowMenu final : public QObject {
+    Q_OBJECT
+
+public:
+    RowMenu(const NodeTableModel& nodes, const MemberViewsModel& memberViews,
+            const SessionStatus& status, QObject* parent);
+    /// `view` shows the rows of `page`, which is `place`.
+    void attach(QAbstractScrollArea& view, TablePage& page, SideBar::View pageId);
+    enum class CopyFormat { Text, Json };
+    /// The chosen rows into the clipboard; it stays as it is when there are none.
+    static void copyRows(const TablePage& page, CopyFormat format);
+    /// Sets the text and tooltip of an Acknowledge button. Hides it if `nodes` is empty.
+    static void updateAcknowledgeButton(QAbstractButton& button, const DeadNodes& nodes);
+
+Q_SIGNALS:
+    void detailsRequested(const QString& member);
+    void nodeRequested(const QString& member);
+    void memberViewsRequested(const QString& member);
+    /// To read its table now.
+    void fetchRequested(const QString& member);
+    void pingRequested(const QString& member);
+    void messageRequested(const QString& member);
+    void killRequested(const QString& member);
+    void restartRequested(const QString& member);
+    void acknowledgeRequested(const QStringList& nodes, bool acknowledged);
+
+private:
+    using Request = void (RowMenu::*)(const QString&);
+
+    void open(QAbstractScrollArea& view, TablePage& page, SideBar::View pageId, const QPoint& at);
+    void addNodeActions(QMenu& menu, const QString& member, SideBar::View pageId);
+    /// Adds Acknowledge and its undo for the dead nodes among `members`, where they apply.
+    void addAcknowledgeActions(QMenu& menu, const QStringList& members);
+    static QString acknowledgeTip();
+    void addRowActions(QMenu& menu, TablePage& page) const;
+    static QString noAddressReason();
+    QString noSessionReason() const;
+    /// Why it cannot be done with this node; empty when it can.
+    QString fetchDisabledReason(const NodeRecord& node) const;
+    QString pingDisabledReason(const NodeRecord& node) const;
+    QString messageDisabledReason(const NodeRecord& node) const;
+
+    const NodeTableModel& m_nodes;
+    const MemberViewsModel& m_memberViews;
+    const SessionStatus& m_status;
+};
+
+}  // namespace swimscope::gui

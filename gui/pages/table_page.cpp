@@ -1,0 +1,46 @@
+#include "gui/pages/table_page.h"
+
+#include <QAbstractItemView>
+#include <algorithm>
+#include <numeric>
+
+#include "gui/widgets/tables/matrix_view.h"
+
+namespace swimscope::gui {
+
+QList<int> rowIndexes(const QAbstractItemView& view, TablePage::Rows which) {
+    if (which == TablePage::Rows::Visible) {
+        return allRows(view.model()->rowCount());
+    }
+    QList<int> rows;
+    for (const QModelIndex& index : view.selectionModel()->selectedRows()) {
+        rows << index.row();
+    }
+    std::sort(rows.begin(), rows.end());
+    return rows;
+}
+
+QList<int> rowIndexes(const MatrixView& matrix, TablePage::Rows which) {
+    const int selected = matrix.selectedRow();
+    return which == TablePage::Rows::Visible ? allRows(matrix.rowCount())
+           : selected < 0                    ? QList<int>()
+                                             : QList<int>{selected};
+}
+
+QStringList selectedCellNodes(const MatrixView& matrix) {
+    if (matrix.selectedRow() < 0) {
+        return {};
+    }
+    QStringList names{matrix.rowLabel(matrix.selectedRow()),
+                      matrix.columnLabel(matrix.selectedColumn())};
+    names.removeDuplicates();
+    return names;
+}
+
+QList<int> allRows(int count) {
+    QList<int> rows(count);
+    std::iota(rows.begin(), rows.end(), 0);
+    return rows;
+}
+
+}  // namespace swimscope::gui

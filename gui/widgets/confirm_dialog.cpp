@@ -1,0 +1,92 @@
+#include "gui/widgets/confirm_dialog.h"
+
+#include <QFrame>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kQuestionWidth = 420;
+
+QLabel* setWrappedText(QLabel* label, const QString& text) {
+    label->setText(text);
+    label->setAccessibleName(text);
+    label->setWordWrap(true);
+    label->setMinimumWidth(kQuestionWidth);
+    label->setVisible(!text.isEmpty());
+    return label;
+}
+
+}  // namespace
+
+ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QDialog(parent) {
+    setObjectName(QStringLiteral("confirmDialog"));
+    setWindowTitle(question.title);
+    setAccessibleName(question.title);
+    auto* textLayout = new QVBoxLayout;
+    textLayout->setSpacing(8);
+    textLayout->addWidget(setWrappedText(
+        makeLabel(this, QStringLiteral("confirmSentence"), TypeRole::Title), question.message));
+    textLayout->addWidget(setWrappedText(
+        makeLabel(this, QStringLiteral("confirmDetail"), TypeRole::Body, "secondary"),
+        question.detail));
+    auto* cancel = makeButton(this, QStringLiteral("confirmCancel"));
+    cancel->setText(tr("Cancel"));
+    m_confirmButton = makeButton(this, QStringLiteral("confirmDo"), "danger");
+    m_confirmButton->setText(question.confirmLabel);
+    if (!question.requiredInput.isEmpty()) {
+        const QString request = tr("Type %1 to go on").arg(question.requiredInput);
+        textLayout->addWidget(setWrappedText(
+            makeLabel(this, QStringLiteral("confirmTypeLabel"), TypeRole::Body), request));
+        m_input = new QLineEdit(this);
+        m_input->setObjectName(QStringLiteral("confirmTyped"));
+        m_input->setAccessibleName(request);
+        textLayout->addWidget(m_input);
+        m_confirmButton->setEnabled(false);
+        m_confirmButton->setToolTip(request);
+        connect(m_input, &QLineEdit::textChanged, this,
+                [this, cancel, name = question.requiredInput, request](const QString& text) {
+                    m_confirmButton->setEnabled(text == name);
+                    // Whoever typed the name has made up their mind.
+                    (text == name ? m_confirmButton : cancel)->setDefault(true);
+                    m_confirmButton->setToolTip(text == name ? QString() : request);
+                });
+    }
+    for (QPushButton* button : {cancel, m_confirmButton}) {
+        button->setAccessibleName(button->text());
+    }
+    auto* top = new QHBoxLayout;
+    top->setSpacing(12);
+    top->addWidget(new GlyphLabel(Glyph::Warning, 20, this), 0, Qt::AlignTop);
+    top->addLayout(textLayout, 1);
+    auto* footer = new QHBoxLayout;
+    footer->setSpacing(8);
+    footer->addStretch(1);
+    footer->addWidget(cancel);
+    footer->addWidget(m_confirmButton);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(20, 16, 20, 16);
+    column->setSpacing(16);
+    column->addLayout(top);
+    column->addLayout(footer);
+    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
+    connect(m_confirmButton, &QPushButton::clicked, this, &QDialog::accept);
+    // Enter alone does not do it.
+    cancel->setDefault(true);
+    m_input ? m_input->setFocus() : cancel->setFocus();
+}
+
+bool ConfirmDialog::confirm(const Confirmation& question, QWidget* parent) {
+    return ConfirmDialog(question, parent).exec() == QDialog::Accepted;
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_confirm_dialog.cpp"

@@ -1,0 +1,50 @@
+#include "gui/widgets/style/cluster_color.h"
+
+#include <QPainter>
+#include <array>
+
+#include "gui/widgets/style/theme.h"
+
+namespace swimscope::gui {
+namespace {
+
+/// The theme's own first; each has a shade that is readable on dark.
+constexpr std::array kChoices{&Theme::suspF, &Theme::aliveF, &Theme::s1,
+                              &Theme::s2,    &Theme::s3,     &Theme::s5};
+
+}  // namespace
+
+const QStringList& clusterColors() {
+    static const QStringList names = [] {
+        QStringList all;
+        for (const auto choice : kChoices) {
+            all << (Theme::light().*choice).name();
+        }
+        return all;
+    }();
+    return names;
+}
+
+QColor clusterColor(const QString& stored) {
+    const QColor color = QColor::fromString(stored);
+    const auto index = clusterColors().indexOf(color.name());
+    if (stored.isEmpty() || !color.isValid()) {
+        return theme().suspF;
+    }
+    return index < 0 ? color : theme().*kChoices.at(static_cast<std::size_t>(index));
+}
+
+QPixmap clusterSwatch(const QColor& color, int size) {
+    constexpr int kPixelRatio = 2;
+    QPixmap square(size * kPixelRatio, size * kPixelRatio);
+    square.setDevicePixelRatio(kPixelRatio);
+    square.fill(Qt::transparent);
+    QPainter painter(&square);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(color);
+    painter.drawRoundedRect(QRectF(0, 0, size, size), 2, 2);
+    return square;
+}
+
+}  // namespace swimscope::gui

@@ -1,0 +1,183 @@
+#include "gui/widgets/style/eliding_proxy_style.h"
+
+#include <QAbstractButton>
+#include <QAbstractItemView>
+#include <QApplication>
+#include <QComboBox>
+#include <QHeaderView>
+#include <QHelpEvent>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPainter>
+#include <QScreen>
+#include <QStyledItemDelegate>
+#include <QTextDocumentFragment>
+#include <QToolTip>
+#include <algorithm>
+
+#include "gui/models/common/text_format.h"
+#include "gui/widgets/style/type_scale.h"
+
+namespace swimscope::gui {
+namespace {
+
+/// Rounding may take that from a text that was given just its width.
+constexpr int kTextSlack = 2;
+/// Beside the text of a field, with its icons.
+constexpr int kFieldPadding = 64;
+/// On both sides of a column's title, with the mark of its order.
+constexpr int kHeaderPadding = 32;
+
+bool isNarrow(const QWidget& widget) {
+    return widget.sizeHint().width() > widget.width();
+}
+
+QString truncatedText(const QLabel& label) {
+    const bool fits =
+        label.wordWrap() ? label.heightForWidth(label.width()) <= label.height() : !isNarrow(label);
+    if (fits) {
+        return {};
+    }
+    return label.textFormat() == Qt::PlainText
+               ? label.text()
+               : QTextDocumentFragment::fromHtml(label.text()).toPlainText();
+}
+
+/// What would be typed there.
+QString truncatedText(const QLineEdit& field) {
+    const QString hint = field.placeholderText();
+    const bool fits = field.fontMetrics().horizontalAdvance(hint) + kFieldPadding <= field.width();
+    return fits || !field.text().isEmpty() ? QString() : hint;
+}
+
+QString truncatedText(const QHeaderView& header, const QPoint& at) {
+    const int section = header.logicalIndexAt(at);
+    const QString text = header.model()->headerData(section, header.orientation()).toString();
+    const int needed = header.fontMetrics().horizontalAdvance(text) + kHeaderPadding;
+    return needed > header.sectionSize(section) ? text : QString();
+}
+
+QString truncatedText(const QAbstractItemView& view, const QPoint& at) {
+    const QModelIndex index = view.indexAt(at);
+    const QRect seen = view.visualRect(index).intersected(view.viewport()->rect());
+    const bool fits = !index.isValid() || view.sizeHintForIndex(index).width() <= seen.width();
+    return fits ? QString() : index.data().toString();
+}
+
+/// What stands there, when not all of it can be read.
+QString truncatedTextAt(const QWidget& widget, const QPoint& at) {
+    if (const auto* label = qobject_cast<const QLabel*>(&widget)) {
+        return truncatedText(*label);
+    }
+    if (const auto* button = qobject_cast<const QAbstractButton*>(&widget)) {
+        return isNarrow(*button) ? button->text().remove(QLatin1Char('&')) : QString();
+    }
+    if (const auto* choice = qobject_cast<const QComboBox*>(&widget)) {
+        return isNarrow(*choice) ? choice->currentText() : QString();
+    }
+    if (const auto* field = qobject_cast<const QLineEdit*>(&widget)) {
+        return truncatedText(*field);
+    }
+    const auto* view = qobject_cast<const QAbstractItemView*>(widget.parentWidget());
+    if (view == nullptr || view->viewport() != &widget || view->model() == nullptr) {
+        return {};
+    }
+    const auto* header = qobject_cast<const QHeaderView*>(view);
+    return header != nullptr ? truncatedText(*header, at) : truncatedText(*view, at);
+}
+
+/// What is said of it anyway.
+QString toolTipAt(const QWidget& widget, const QPoint& at) {
+    const auto* view = qobject_cast<const QAbstractItemView*>(widget.parentWidget());
+    if (view == nullptr || view->viewport() != &widget) {
+        return widget.toolTip();
+    }
+    if (const auto* header = qobject_cast<const QHeaderView*>(view)) {
+        return header->model()
+            ->headerData(header->logicalIndexAt(at), header->orientation(), Qt::ToolTipRole)
+            .toString();
+    }
+    return view->indexAt(at).data(Qt::ToolTipRole).toString();
+}
+
+/// A drop-down list opens as wide as its field, and names may need more.
+void widenPopup(QWidget& list) {
+    const auto* choice = qobject_cast<const QComboBox*>(list.parentWidget());
+    const auto* view = list.findChild<QAbstractItemView*>();
+    if (choice == nullptr || view == nullptr) {
+        return;
+    }
+    const int padding = list.width() - view->viewport()->width();
+    const QRect available = list.screen()->availableGeometry();
+    const int width =
+        std::min(std::max(list.width(),
+                          view->sizeHintForColumn(choice->modelColumn()) + padding + kTextSlack),
+                 available.width());
+    list.setGeometry(std::min(list.x(), available.right() + 1 - width), list.y(), width,
+                     list.height());
+}
+
+}  // namespace
+
+ElidingProxyStyle::ElidingProxyStyle(const QString& baseStyle) : QProxyStyle(baseStyle) {
+    qApp->installEventFilter(this);
+}
+
+void ElidingProxyStyle::install(const QString& baseStyle) {
+    QApplication::setStyle(
+        new ElidingProxyStyle(baseStyle.isEmpty() ? QApplication::style()->name() : baseStyle));
+}
+
+void ElidingProxyStyle::polish(QWidget* widget) {
+    QProxyStyle::polish(widget);
+    if (auto* choice = qobject_cast<QComboBox*>(widget)) {
+        choice->setItemDelegate(new QStyledItemDelegate(choice));
+    }
+}
+
+void ElidingProxyStyle::drawControl(ControlElement element, const QStyleOption* option,
+                                    QPainter* painter, const QWidget* widget) const {
+    const auto* item = qstyleoption_cast<const QStyleOptionViewItem*>(option);
+    if (item == nullptr || item->text.contains(QLatin1Char(' '))) {
+        return QProxyStyle::drawControl(element, option, painter, widget);
+    }
+    QStyleOptionViewItem name = *item;
+    const int margins = 2 * (pixelMetric(PM_FocusFrameHMargin, item, widget) + 1);
+    const int available = subElementRect(SE_ItemViewItemText, item, widget).width() - margins;
+    name.text = elideMiddle(name.text, name.font, available);
+    name.features &= ~QStyleOptionViewItem::WrapText;
+    QProxyStyle::drawControl(element, &name, painter, widget);
+}
+
+void ElidingProxyStyle::drawItemText(QPainter* painter, const QRect& rect, int flags,
+                                     const QPalette& palette, bool enabled, const QString& text,
+                                     QPalette::ColorRole textRole) const {
+    const bool isLine =
+        (flags & (Qt::TextWordWrap | Qt::TextDontClip)) == 0 && !text.contains(QLatin1Char('\n'));
+    const QFontMetrics metrics = painter->fontMetrics();
+    const bool fits = !isLine || metrics.size(flags, text).width() <= rect.width() + kTextSlack;
+    const QString elided = fits ? text : elideText(text, painter->font(), rect.width());
+    QProxyStyle::drawItemText(painter, rect, flags, palette, enabled, elided, textRole);
+}
+
+bool ElidingProxyStyle::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::Show && watched->inherits("QComboBoxPrivateContainer")) {
+        widenPopup(static_cast<QWidget&>(*watched));
+    }
+    if (event->type() != QEvent::ToolTip || !watched->isWidgetType()) {
+        return QProxyStyle::eventFilter(watched, event);
+    }
+    auto& widget = static_cast<QWidget&>(*watched);
+    const auto& help = static_cast<const QHelpEvent&>(*event);
+    const QString fullText = truncatedTextAt(widget, help.pos());
+    const QString tip = toolTipAt(widget, help.pos());
+    if (fullText.isEmpty() || tip.contains(fullText) || tip.contains(fullText.toHtmlEscaped())) {
+        return false;
+    }
+    QToolTip::showText(help.globalPos(), TextFormat::toolTip(fullText, tip), &widget);
+    return true;
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_eliding_proxy_style.cpp"

@@ -1,0 +1,92 @@
+#include "gui/widgets/style/motion_settings.h"
+
+#include <QApplication>
+#include <QSettings>
+#include <QStandardPaths>
+#include <QStyle>
+
+namespace swimscope::gui {
+
+namespace {
+
+/// GTK's file of settings, which GNOME and Xfce write too.
+bool gtkDisablesAnimations() {
+    const QString file = QStandardPaths::locate(QStandardPaths::GenericConfigLocation,
+                                                QStringLiteral("gtk-3.0/settings.ini"));
+    if (file.isEmpty()) {
+        return false;
+    }
+    const QSettings settings(file, QSettings::IniFormat);
+    return !settings.value(QStringLiteral("Settings/gtk-enable-animations"), true).toBool();
+}
+
+bool kdeDisablesAnimations() {
+    const QString file =
+        QStandardPaths::locate(QStandardPaths::GenericConfigLocation, QStringLiteral("kdeglobals"));
+    if (file.isEmpty()) {
+        return false;
+    }
+    const QSettings settings(file, QSettings::IniFormat);
+    return settings.value(QStringLiteral("KDE/AnimationDurationFactor"), 1.0).toDouble() <= 0;
+}
+
+bool desktopDisablesAnimations() {
+    const QByteArray value = qgetenv("SWIMSCOPE_REDUCED_MOTION");
+    if (!value.isEmpty()) {
+        return value != "0";
+    }
+    return gtkDisablesAnimations() || kdeDisablesAnimations();
+}
+
+}  // namespace
+
+MotionSettings& MotionSettings::instance() {
+    static MotionSettings motion;
+    return motion;
+}
+
+MotionSettings::MotionSettings() : m_systemReduced(desktopDisablesAnimations()) {}
+
+bool MotionSettings::isReduced() const {
+    return m_preference == Preference::System ? m_systemReduced
+                                              : m_preference == Preference::Reduced;
+}
+
+void MotionSettings::setPreference(Preference preference) {
+    set(preference, m_systemReduced);
+}
+
+void MotionSettings::setSystemReduced(bool isReduced) {
+    set(m_preference, isReduced);
+}
+
+void MotionSettings::set(Preference preference, bool desktop) {
+    const bool before = isReduced();
+    m_preference = preference;
+    m_systemReduced = desktop;
+    if (isReduced() != before) {
+        Q_EMIT changed();
+    }
+}
+
+MotionSettings::Preference MotionSettings::parsePreference(const QString& name) {
+    return name == QLatin1String("full")      ? Preference::Full
+           : name == QLatin1String("reduced") ? Preference::Reduced
+                                              : Preference::System;
+}
+
+QString MotionSettings::preferenceName(Preference preference) {
+    switch (preference) {
+        case Preference::Full:
+            return QStringLiteral("full");
+        case Preference::Reduced:
+            return QStringLiteral("reduced");
+        case Preference::System:
+            break;
+    }
+    return QStringLiteral("system");
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_motion_settings.cpp"

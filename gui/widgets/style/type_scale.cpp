@@ -1,0 +1,146 @@
+#include "gui/widgets/style/type_scale.h"
+
+#include <QApplication>
+#include <QFontDatabase>
+#include <QFontMetrics>
+#include <algorithm>
+#include <utility>
+
+namespace swimscope::gui {
+namespace {
+
+constexpr double kBodySize = 13;
+constexpr double kMinPointSize = 10;
+constexpr int kTightLetters = 16;
+/// A longer name may be cut, and keeps as many with the sign that it is; the last one of a sentence
+/// may keep fewer.
+constexpr int kNameLetters = 12;
+constexpr int kMinNameLetters = 4;
+/// Scripts without blanks begin here, and what stands between their letters may be a name.
+constexpr char16_t kFirstIdeograph = 0x2E80;
+
+/// Names, addresses and keys are long and more than letters; punctuation may follow them.
+bool isName(QStringView token) {
+    return token.size() > kNameLetters &&
+           std::any_of(token.begin() + 1, token.end() - 1, [](QChar c) { return !c.isLetter(); });
+}
+
+/// The words of a sentence, with whatever stands between them as words of their own.
+QStringList tokenize(const QString& text) {
+    const auto charClass = [](QChar c) {
+        return c.isSpace() ? 0 : c.unicode() < kFirstIdeograph ? 1 : 2;
+    };
+    QStringList tokens;
+    for (qsizetype at = 0, end = 0; at < text.size(); at = end) {
+        while (end < text.size() && charClass(text[end]) == charClass(text[at])) {
+            ++end;
+        }
+        tokens << text.mid(at, end - at);
+    }
+    return tokens;
+}
+
+QFont fontOfSize(double size, QFont::Weight weight) {
+    QFont font = QApplication::font();
+    font.setPointSizeF(font.pointSizeF() * size / kBodySize);
+    font.setWeight(weight);
+    return font;
+}
+
+QFont monoFont() {
+    QFont font = QFontDatabase::systemFont(QFontDatabase::FixedFont);
+    font.setPointSizeF(QApplication::font().pointSizeF() * 12.5 / kBodySize);
+    return font;
+}
+
+}  // namespace
+
+QFont typeFont(TypeRole role) {
+    switch (role) {
+        case TypeRole::Body:
+            return fontOfSize(13, QFont::Normal);
+        case TypeRole::BodyStrong:
+            return fontOfSize(13, QFont::Medium);
+        case TypeRole::Small:
+            return fontOfSize(12, QFont::Normal);
+        case TypeRole::SmallStrong:
+            return fontOfSize(12, QFont::DemiBold);
+        case TypeRole::Tiny:
+            return fontOfSize(11, QFont::Normal);
+        case TypeRole::TinyStrong:
+            return fontOfSize(11, QFont::DemiBold);
+        case TypeRole::Heading:
+            return fontOfSize(13, QFont::DemiBold);
+        case TypeRole::Title:
+            return fontOfSize(15, QFont::DemiBold);
+        case TypeRole::Page:
+            return fontOfSize(20, QFont::DemiBold);
+        case TypeRole::Poster:
+            return fontOfSize(44, QFont::DemiBold);
+        case TypeRole::Mono:
+            return monoFont();
+    }
+    return QApplication::font();
+}
+
+void applyBodyFont() {
+    QFont font = QApplication::font();
+    if (font.pointSizeF() < kMinPointSize) {
+        font.setPointSizeF(kMinPointSize);
+        QApplication::setFont(font);
+    }
+}
+
+QString elideMiddle(const QString& text, const QFont& font, int width) {
+    const QFontMetrics metrics(font);
+    const qsizetype dot = text.indexOf(QLatin1Char('.'));
+    const QString last = text.mid(text.lastIndexOf(QLatin1Char('.')) + 1);
+    // What ends in a number is told apart by that, whatever dots it has.
+    const bool hasDomain =
+        dot > 0 && text.front().isLetter() && !text.contains(QLatin1Char(' ')) &&
+        std::all_of(last.begin(), last.end(), [](QChar c) { return c.isLetter(); });
+    if (!hasDomain || metrics.horizontalAdvance(text) <= width) {
+        return metrics.elidedText(text, Qt::ElideMiddle, width);
+    }
+    // Hosts of one kind are told apart by the number at their end.
+    const bool isTight = width < kTightLetters * metrics.averageCharWidth();
+    const QString host = text.left(dot) + QChar(0x2026);
+    return metrics.horizontalAdvance(host) <= width
+               ? metrics.elidedText(text, Qt::ElideRight, width)
+               : metrics.elidedText(host, isTight ? Qt::ElideLeft : Qt::ElideMiddle, width);
+}
+
+QString elideText(const QString& text, const QFont& font, int width) {
+    const QFontMetrics metrics(font);
+    if (metrics.horizontalAdvance(text) <= width) {
+        return text;
+    }
+    QStringList tokens = tokenize(text);
+    if (tokens.size() < 2) {
+        return elideMiddle(text, font, width);
+    }
+    auto names = std::count_if(tokens.begin(), tokens.end(), &isName);
+    if (names == 0) {
+        return metrics.elidedText(text, Qt::ElideRight, width);
+    }
+    int left = width;
+    for (const QString& token : std::as_const(tokens)) {
+        left -= isName(token) ? 0 : metrics.horizontalAdvance(token);
+    }
+    // The first ones tell whom a sentence is about, and the end yields to them.
+    for (QString& token : tokens) {
+        if (isName(token)) {
+            const int minimum =
+                (names > 1 ? kNameLetters : kMinNameLetters) * metrics.averageCharWidth();
+            // NOLINTNEXTLINE(clang-analyzer-core.DivideZero): names includes this word.
+            token = elideMiddle(token, font, std::max(left / static_cast<int>(names), minimum));
+            left -= metrics.horizontalAdvance(token);
+            --names;
+        }
+    }
+    // The cut may directly follow the ellipsis of a name.
+    return metrics.elidedText(tokens.join(QString()), Qt::ElideRight, width)
+        .replace(QString(2, QChar(0x2026)), QChar(0x2026));
+}
+
+}  // namespace swimscope::gui

@@ -1,0 +1,307 @@
+#include "gui/widgets/widget_kit.h"
+
+#include <QAbstractSpinBox>
+#include <QAction>
+#include <QButtonGroup>
+#include <QComboBox>
+#include <QFrame>
+#include <QGridLayout>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QSet>
+#include <QStyle>
+#include <QToolButton>
+#include <QVBoxLayout>
+#include <utility>
+
+#include "gui/widgets/style/zoom.h"
+
+namespace swimscope::gui {
+namespace {
+
+/// Bold while it is the chosen one, and wide enough for that at any time.
+class SegmentButton final : public QToolButton {
+public:
+    using QToolButton::QToolButton;
+    QSize sizeHint() const override {
+        QFont strong = font();
+        strong.setWeight(QFont::DemiBold);
+        const int more = QFontMetrics(strong).horizontalAdvance(text()) -
+                         fontMetrics().horizontalAdvance(text());
+        return QToolButton::sizeHint() + QSize(more, 0);
+    }
+    QSize minimumSizeHint() const override { return sizeHint(); }
+};
+
+class EventCallbackFilter final : public QObject {
+public:
+    EventCallbackFilter(QWidget& widget, const QList<QEvent::Type>& types,
+                        std::function<void()> callback)
+        : QObject(&widget), m_types(types), m_callback(std::move(callback)) {
+        widget.installEventFilter(this);
+    }
+
+protected:
+    bool eventFilter(QObject*, QEvent* event) override {
+        if (m_types.contains(event->type())) {
+            m_callback();
+        }
+        return false;
+    }
+
+private:
+    const QList<QEvent::Type> m_types;
+    const std::function<void()> m_callback;
+};
+
+/// All that Tab stops at, in the order in which one reads it.
+class TabOrderBuilder {
+public:
+    void add(QWidget& widget) {
+        if (m_seen.contains(&widget)) {
+            return;
+        }
+        m_seen.insert(&widget);
+        if (widget.focusPolicy() & Qt::TabFocus) {
+            m_stops << &widget;
+        }
+        // Their parts are theirs.
+        if (qobject_cast<QComboBox*>(&widget) != nullptr ||
+            qobject_cast<QAbstractSpinBox*>(&widget) != nullptr) {
+            return;
+        }
+        if (widget.layout() != nullptr) {
+            add(*widget.layout());
+        }
+        // What lies over a widget without a layout comes behind it.
+        for (QWidget* part : widget.findChildren<QWidget*>(QString(), Qt::FindDirectChildrenOnly)) {
+            if (!part->isWindow()) {
+                add(*part);
+            }
+        }
+    }
+    const QList<QWidget*>& stops() const { return m_stops; }
+
+private:
+    void add(const QLayout& layout) {
+        // A grid is filled in any order.
+        const auto* grid = qobject_cast<const QGridLayout*>(&layout);
+        for (int cell = 0; grid != nullptr && cell < grid->rowCount() * grid->columnCount();
+             ++cell) {
+            const QLayoutItem* item =
+                grid->itemAtPosition(cell / grid->columnCount(), cell % grid->columnCount());
+            if (item != nullptr && item->widget() != nullptr) {
+                add(*item->widget());
+            }
+        }
+        for (int i = 0; i < layout.count(); ++i) {
+            if (QWidget* widget = layout.itemAt(i)->widget()) {
+                add(*widget);
+            } else if (const QLayout* inner = layout.itemAt(i)->layout()) {
+                add(*inner);
+            }
+        }
+    }
+
+    QSet<const QWidget*> m_seen;
+    QList<QWidget*> m_stops;
+};
+
+}  // namespace
+
+void setStyleProperty(QWidget& widget, const char* property, const QVariant& value) {
+    if (widget.property(property) == value) {
+        return;
+    }
+    widget.setProperty(property, value);
+    // The style sheet gives back the font that a widget was made with, not the one it has now.
+    const QFont font = widget.font();
+    const bool hasOwnFont = widget.testAttribute(Qt::WA_SetFont);
+    widget.style()->unpolish(&widget);
+    widget.style()->polish(&widget);
+    if (hasOwnFont && widget.font().pointSizeF() != font.pointSizeF()) {
+        widget.setFont(font);
+    }
+    widget.update();
+}
+
+void onLanguageChange(QWidget& widget, std::function<void()> retranslate) {
+    retranslate();
+    onWidgetEvents(widget, {QEvent::LanguageChange}, std::move(retranslate));
+}
+
+void onWidgetEvents(QWidget& widget, const QList<QEvent::Type>& types,
+                    std::function<void()> callback) {
+    new EventCallbackFilter(widget, types, std::move(callback));
+}
+
+void setDisabledReason(QAction& action, const QString& reason) {
+    action.setEnabled(reason.isEmpty());
+    action.setToolTip(reason);
+    // A tooltip is the pointer's; who walks the menu with the keyboard reads the status bar.
+    action.setStatusTip(reason);
+}
+
+void setWidgetNames(QWidget& widget, const QString& objectName, const QString& accessibleName) {
+    widget.setObjectName(objectName);
+    widget.setAccessibleName(accessibleName);
+}
+
+void addClearButton(QLineEdit& field) {
+    QAction* clear = field.addAction(icon(QStringLiteral("close"), IconTone::Secondary),
+                                     QLineEdit::TrailingPosition);
+    clear->setVisible(false);
+    QObject::connect(&field, &QLineEdit::textChanged, clear,
+                     [clear](const QString& text) { clear->setVisible(!text.isEmpty()); });
+    QObject::connect(clear, &QAction::triggered, &field, &QLineEdit::clear);
+}
+
+QLabel* makeLabel(QWidget* parent, const QString& objectName, TypeRole role, const char* tone) {
+    auto* label = new QLabel(parent);
+    label->setObjectName(objectName);
+    label->setFont(typeFont(role));
+    label->setTextFormat(Qt::PlainText);
+    if (tone != nullptr) {
+        label->setProperty("tone", QLatin1String(tone));
+    }
+    return label;
+}
+
+QPushButton* makeButton(QWidget* parent, const QString& objectName, const char* kind,
+                        const QString& iconName) {
+    auto* button = new QPushButton(parent);
+    button->setObjectName(objectName);
+    if (kind != nullptr) {
+        button->setProperty("kind", QLatin1String(kind));
+    }
+    if (!iconName.isEmpty()) {
+        const bool filled = kind != nullptr && qstrcmp(kind, "primary") == 0;
+        button->setIcon(icon(iconName, filled ? IconTone::OnAccent : IconTone::Text));
+        button->setIconSize({20, 16});
+    }
+    return button;
+}
+
+QToolButton* makeIconButton(QWidget* parent, const QString& objectName, const QString& iconName) {
+    auto* button = new QToolButton(parent);
+    button->setObjectName(objectName);
+    button->setIcon(icon(iconName, IconTone::Secondary));
+    button->setIconSize({16, 16});
+    button->setProperty("kind", QStringLiteral("icon"));
+    button->setFocusPolicy(Qt::TabFocus);
+    return button;
+}
+
+QComboBox* makeNodeComboBox(QWidget* parent, const QString& objectName) {
+    constexpr int kMaxWidth = 150;
+    auto* choice = new QComboBox(parent);
+    choice->setObjectName(objectName);
+    choice->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    choice->setMaximumWidth(scaled(kMaxWidth));
+    return choice;
+}
+
+QList<QToolButton*> makeSegments(QWidget* parent, const QString& objectName, int count) {
+    auto* group = new QButtonGroup(parent);
+    QList<QToolButton*> buttons;
+    for (int i = 0; i < count; ++i) {
+        auto* button = new SegmentButton(parent);
+        button->setObjectName(QStringLiteral("%1%2").arg(objectName).arg(i));
+        button->setCheckable(true);
+        button->setChecked(i == 0);
+        button->setFocusPolicy(Qt::StrongFocus);
+        const char* position = i == 0 ? "first" : (i == count - 1 ? "last" : "middle");
+        button->setProperty("segment", QLatin1String(position));
+        group->addButton(button, i);
+        buttons << button;
+    }
+    return buttons;
+}
+
+QFrame* makePanel(QWidget* parent, const QString& objectName, const char* panel) {
+    auto* frame = new QFrame(parent);
+    frame->setObjectName(objectName);
+    frame->setProperty("panel", QLatin1String(panel));
+    return frame;
+}
+
+QFrame* makeHairline(QWidget* parent) {
+    auto* line = new QFrame(parent);
+    line->setObjectName(QStringLiteral("hairline"));
+    line->setProperty("tone", QStringLiteral("hairline"));
+    line->setFixedHeight(1);
+    return line;
+}
+
+QHBoxLayout* makeRow(QWidget* parent) {
+    auto* row = new QHBoxLayout(parent);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(0);
+    return row;
+}
+
+QVBoxLayout* makeColumn(QWidget* parent) {
+    auto* column = new QVBoxLayout(parent);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    return column;
+}
+
+EmptyPage makeEmptyPage(QWidget* parent, const QString& name, const QString& buttonName,
+                        const QString& iconName) {
+    QFrame* page = makePanel(parent, name + QStringLiteral("EmptyPage"), "surface");
+    QLabel* reason = makeLabel(page, name + QStringLiteral("Empty"), TypeRole::Body, "secondary");
+    reason->setWordWrap(true);
+    QPushButton* button = makeButton(page, buttonName, "primary", iconName);
+    auto* column = new QVBoxLayout(page);
+    column->setContentsMargins(20, 20, 20, 20);
+    column->setSpacing(12);
+    column->addWidget(reason);
+    column->addWidget(button, 0, Qt::AlignLeft);
+    column->addStretch(1);
+    return {page, reason, button};
+}
+
+QLabel* makeEmptyNote(QAbstractScrollArea& view, const QString& objectName) {
+    QLabel* note = makeLabel(view.viewport(), objectName, TypeRole::Body, "secondary");
+    note->setWordWrap(true);
+    auto* column = new QVBoxLayout(view.viewport());
+    column->setContentsMargins(8, 6, 8, 6);
+    column->addWidget(note, 0, Qt::AlignTop);
+    return note;
+}
+
+QScrollArea* makeScrollArea(QWidget* parent, const QString& objectName, QWidget* body) {
+    auto* scroll = new QScrollArea(parent);
+    scroll->setObjectName(objectName);
+    scroll->setFrameShape(QFrame::NoFrame);
+    scroll->setWidgetResizable(true);
+    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    if (body != nullptr) {
+        // A scroll area fills both by itself.
+        scroll->setWidget(body);
+        scroll->viewport()->setAutoFillBackground(false);
+        body->setAutoFillBackground(false);
+    }
+    return scroll;
+}
+
+void enableKeyboardScrolling(QScrollArea& scroll) {
+    scroll.setFocusPolicy(Qt::StrongFocus);
+    scroll.setFrameShape(QFrame::StyledPanel);
+    scroll.setProperty("role", QStringLiteral("text"));
+}
+
+void setTabOrderFromLayout(QWidget& root) {
+    TabOrderBuilder order;
+    order.add(root);
+    for (qsizetype i = 1; i < order.stops().size(); ++i) {
+        QWidget::setTabOrder(order.stops()[i - 1], order.stops()[i]);
+    }
+}
+
+}  // namespace swimscope::gui

@@ -1,0 +1,90 @@
+#include <QLabel>
+#include <QTimer>
+
+#include "gui/bridge/session_bridge.h"
+#include "gui/lab/lab_page.h"
+#include "gui/lab/runs/comparison_formatter.h"
+#include "gui/models/member_views/member_views_model.h"
+#include "tests/bench/lab/lab_bench.h"
+
+namespace swimscope::lab_bench {
+
+namespace {
+
+constexpr double kViewStall = 50;
+constexpr int kViewTimeoutMs = 120'000;
+
+void startWorkload(gui::LabModel& model) {
+    sim::CompareWith comparison;
+    const gui::OptionOverrides options = gui::ComparisonFormatter::presets().front().options;
+    for (auto it = options.cbegin(); it != options.cend(); ++it) {
+        comparison.options[it.key().toStdString()] = it.value().toStdString();
+    }
+    model.request(std::move(comparison));
+    model.request(sim::StartBroadcast{2});
+    model.requestFault(sim::Kill{3});
+}
+
+/// Every view in turn, with a comparison, a broadcast and a death under way, and a jump back in
+/// time.
+bool measureViews(ProfilingApplication& application, int nodes, int seconds) {
+    gui::SessionBridge bridge;
+    gui::ConnectionSettings settings;
+    gui::LabRequest lab;
+    lab.nodes = nodes;
+    settings.lab = lab;
+    gui::LabPage page(bridge.lab());
+    page.resize(1280, 800);
+    page.show();
+    application.runFor(100);
+    application.trackPaints(&page);
+    application.resetSamples();
+    // As a click does it, so that what it costs is counted.
+    QTimer::singleShot(0, &page, [&] { bridge.start(settings); });
+    gui::LabModel& model = bridge.lab();
+    if (!application.runUntil([&] { return model.hasNodes(); }, kViewTimeoutMs)) {
+        printLine("views %d nodes: not made in time", nodes);
+        return false;
+    }
+    const double opened = application.events().max();
+    printLine("views %6d nodes: longest stall while it opens %.1f ms", nodes, opened);
+    startWorkload(model);
+    double worst = opened;
+    static constexpr const char* kNames[] = {"map", "space-time", "compare", "dissemination"};
+    for (int viewIndex = 0; viewIndex < gui::LabPage::ViewCount; ++viewIndex) {
+        application.resetSamples();
+        QTimer::singleShot(0, &page, [&page, viewIndex] {
+            page.setView(static_cast<gui::LabPage::View>(viewIndex));
+        });
+        application.runFor(seconds * 1000);
+        printLine("                   %-10s longest stall %.1f ms, own time %.1f ms, p99 %.2f ms",
+                  kNames[viewIndex], application.events().max(), application.eventCpuTimes().max(),
+                  application.events().quantile(0.99));
+        worst = std::max(worst, application.events().max());
+    }
+    application.resetSamples();
+    const base::Instant back{std::chrono::seconds(1)};
+    QTimer::singleShot(0, &page, [&model, back] { model.request(sim::SeekTime{back}); });
+    const bool arrived = application.runUntil(
+        [&] { return !model.frame().seekProgress && model.frame().now == back; }, kViewTimeoutMs);
+    application.runFor(seconds * 1000);
+    printLine("                   %s: longest stall %.1f ms",
+              arrived ? "back in time" : "never got back in time", application.events().max());
+    worst = std::max(worst, application.events().max());
+    application.trackPaints(nullptr);
+    bridge.stop();
+    application.runUntil([&] { return !bridge.isRunning(); }, kViewTimeoutMs);
+    return arrived && worst <= kViewStall;
+}
+
+}  // namespace
+
+bool benchmarkViews(ProfilingApplication& application, int seconds) {
+    bool passed = true;
+    for (const int nodes : {50, 1000, 10000}) {
+        passed = measureViews(application, nodes, seconds) && passed;
+    }
+    return passed;
+}
+
+}  // namespace swimscope::lab_bench

@@ -1,0 +1,97 @@
+#include "engine/base/key_parser.h"
+
+#include <string>
+
+#include <gtest/gtest.h>
+
+namespace swimscope::base {
+namespace {
+
+const Bytes kOld(16, 0);
+const Bytes kNew = toBytes(std::string_view("0123456789abcdef"));
+const std::string kOldText = toBase64(kOld);
+const std::string kNewText = toBase64(kNew);
+using Keys = std::vector<Bytes>;
+
+Keys parsedKeys(const std::string& text) {
+    const auto keys = parseKeys(text);
+    EXPECT_TRUE(keys) << text << ": " << keys.error();
+    return keys ? *keys : Keys();
+}
+
+std::string parseError(const std::string& text) {
+    const auto keys = parseKeys(text);
+    EXPECT_FALSE(keys) << text;
+    return keys ? std::string() : keys.error().text();
+}
+
+TEST(KeyParser, AcceptsSeparatorsAndComments) {
+    const Keys both{kNew, kOld};
+    EXPECT_EQ(parsedKeys(kNewText + "," + kOldText), both);
+    EXPECT_EQ(
+        parsedKeys("# the primary\n\n  " + kNewText + "  # since spring\r\n" + kOldText + "\n"),
+        both);
+    EXPECT_EQ(parsedKeys(kNewText + " " + kOldText + " " + kNewText), both) << "each once";
+}
+
+TEST(KeyParser, ParsesSerfAndConsulKeyringFiles) {
+    const Keys both{kNew, kOld};
+    EXPECT_EQ(parsedKeys("[\"" + kNewText + "\",\"" + kOldText + "\"]"), both);
+    EXPECT_EQ(parsedKeys("[\n  \"" + kNewText + "\",\n  \"" + kOldText + "\"\n]\n"), both);
+}
+
+TEST(KeyParser, ParsesConsulApiListing) {
+    EXPECT_EQ(parsedKeys("[{\"WAN\": true, \"Keys\": {\"" + kOldText + "\": 3, \"" + kNewText +
+                         "\": 3}}]"),
+              (Keys{kOld, kNew}));
+    EXPECT_FALSE(parseKeys("{\"Keys\": {}}"));
+}
+
+TEST(KeyParser, ParsesEncryptSettingFromConfig) {
+    EXPECT_EQ(parsedKeys("encrypt: '" + kOldText + "'\n"), Keys{kOld});
+    for (const std::string& text : {
+             "datacenter = \"dc#1\"\n# encrypt = \"old\"\n// encrypt = \"older\"\nencrypt = \"" +
+                 kNewText + "\" # new\nencrypt_verify_incoming = true\n",
+             "server {\n  enabled = true\n  encrypt = \"" + kNewText + "\"\n}\n",
+             "{\"token\": \"a#b\", \"auto_encrypt\": {\"tls\": true}, \"encrypt\": \"" + kNewText +
+                 "\", \"server\": true}",
+             "{\n  \"encrypt_key\" : \"" + kNewText + "\"\n}",
+             "serf agent -encrypt=" + kNewText + " -node=a",
+         }) {
+        EXPECT_EQ(parsedKeys(text), Keys{kNew}) << text;
+    }
+    EXPECT_EQ(parseError("encrypt = \"\"\ndatacenter = \"dc1\"\n"), "there is no key in it");
+}
+
+TEST(KeyParser, ReturnsBothKeysForAmbiguousHex) {
+    for (const std::size_t bytes : {24u, 32u}) {
+        const Bytes key(bytes, 0xa7);
+        EXPECT_EQ(parsedKeys(toHex(key)), Keys{key});
+    }
+    const Keys both = parsedKeys(toHex(kNew));
+    ASSERT_EQ(both.size(), 2u);
+    EXPECT_EQ(both[0], kNew);
+    EXPECT_EQ(toBase64(both[1]), toHex(kNew));
+}
+
+TEST(KeyParser, SkipsByteOrderMark) {
+    EXPECT_EQ(parsedKeys("\xef\xbb\xbf" + kNewText), Keys{kNew});
+    std::string wide = "\xff\xfe";
+    for (const char c : kNewText + "\r\n") {
+        wide += {c, '\0'};
+    }
+    EXPECT_EQ(parsedKeys(wide), Keys{kNew});
+}
+
+TEST(KeyParser, ErrorIdentifiesKeyWithoutRevealingIt) {
+    EXPECT_EQ(parseError(kNewText + "\nse!cret\n"),
+              "a gossip key is written in base64 or hex, key 2 is not");
+    EXPECT_EQ(parseError("[\"AAECAwQFBgcICQoLDA0ODxAR\"]"),
+              "a gossip key has 16, 24 or 32 bytes, key 1 has 18");
+    for (const char* text : {"", "\n\n", "# only a comment\n", " , ,\n", "[]", "\xef\xbb\xbf"}) {
+        EXPECT_EQ(parseError(text), "there is no key in it");
+    }
+}
+
+}  // namespace
+}  // namespace swimscope::base

@@ -1,0 +1,99 @@
+#include "engine/base/phrase.h"
+
+#include <gtest/gtest.h>
+
+namespace swimscope::base {
+namespace {
+
+using namespace std::chrono_literals;
+
+std::string namesInEnglish(const std::vector<std::string>& names, std::size_t limit = 4) {
+    return formatList(names, limit).english();
+}
+
+TEST(Phrase, SubstitutesArguments) {
+    const Phrase text = phrase("{1} of {0} is at {1}", std::string("b"), std::string_view("a"));
+    EXPECT_EQ(text.english(), "a of b is at a");
+    EXPECT_STREQ(text.key(), "{1} of {0} is at {1}");
+    EXPECT_EQ(phrase("it runs").english(), "it runs");
+}
+
+TEST(Phrase, IsEmptyByDefault) {
+    EXPECT_TRUE(Phrase().empty());
+    EXPECT_EQ(Phrase().english(), "");
+    EXPECT_TRUE(verbatim("").empty());
+}
+
+TEST(Phrase, SupportsNesting) {
+    const Phrase text =
+        phrase("{0}, for {1}", phrase("{0} is dead", std::string("a")), formatDuration(2s));
+    EXPECT_EQ(text.english(), "a is dead, for 2 s");
+}
+
+TEST(Phrase, DoesNotExpandPlaceholdersInArguments) {
+    EXPECT_EQ(phrase("{0} listens", std::string("{0}{1}{")).english(), "{0}{1}{ listens");
+    EXPECT_EQ(verbatim("{9} %1").english(), "{9} %1");
+}
+
+TEST(Phrase, SelectsSingularOrPlural) {
+    const auto members = [](std::uint64_t count) {
+        return counted(count, "{0} member", "{0} members");
+    };
+    EXPECT_EQ(members(1).english(), "1 member");
+    EXPECT_EQ(members(0).english(), "0 members");
+    EXPECT_STREQ(members(1).key(), "{0} members");
+    EXPECT_TRUE(members(1).isPlural());
+    EXPECT_EQ(plural(1, "{0} holds it", "{0} hold it", std::string("a")).english(), "a holds it");
+}
+
+TEST(Phrase, ComparesByContent) {
+    const auto text = [](int number) { return phrase("{0} rows", number); };
+    EXPECT_EQ(text(3), text(3));
+    EXPECT_FALSE(text(3) == text(4));
+    EXPECT_FALSE(text(3) == phrase("{0} records", 3));
+    EXPECT_EQ(Phrase(), Phrase());
+    EXPECT_FALSE(text(3) == Phrase());
+}
+
+TEST(Phrase, TruncatesLongArguments) {
+    const Phrase text = phrase("it says {0}", std::string(1 << 20, 'x'));
+    EXPECT_LT(text.english().size(), kMaxArgumentBytes + 32);
+}
+
+TEST(Phrase, FormatsNameLists) {
+    EXPECT_EQ(namesInEnglish({}), "");
+    EXPECT_EQ(namesInEnglish({"a"}), "a");
+    EXPECT_EQ(namesInEnglish({"a", "b"}), "a and b");
+    EXPECT_EQ(namesInEnglish({"a", "b", "c"}), "a, b and c");
+    EXPECT_EQ(namesInEnglish({"a", "b", "c", "d", "e"}, 2), "a, b and 3 more");
+    EXPECT_EQ(namesInEnglish({"a", "b"}, 0), "2 more");
+    EXPECT_EQ(namesInEnglish({""}), "(no name)");
+}
+
+TEST(Phrase, FormatsDurations) {
+    EXPECT_EQ(formatDuration(400us).english(), "0.4 ms");
+    EXPECT_EQ(formatDuration(85ms).english(), "85 ms");
+    EXPECT_EQ(formatDuration(1500ms).english(), "1.5 s");
+    EXPECT_EQ(formatDuration(1s).english(), "1 s");
+    EXPECT_EQ(formatDuration(90s).english(), "90 s");
+    EXPECT_EQ(formatDuration(3min).english(), "3 min");
+    EXPECT_EQ(formatDuration(-3min).english(), "0 ms");
+    EXPECT_EQ(formatMilliseconds(1250ms).english(), "1250.0 ms");
+}
+
+TEST(Phrase, RendersLinesInEnglish) {
+    EXPECT_EQ(english({phrase("one"), verbatim("two")}), (std::vector<std::string>{"one", "two"}));
+}
+
+TEST(Phrase, FormatsFullIntegerRange) {
+    EXPECT_EQ(phrase("{0} {1} {2}", std::int8_t{-3}, INT64_MIN, UINT64_MAX).english(),
+              "-3 -9223372036854775808 18446744073709551615");
+}
+
+TEST(Phrase, PartialListCountsRemainder) {
+    EXPECT_EQ(formatList({"a", "b", "c"}, /*maxShown=*/2, /*total=*/100).english(),
+              "a, b and 98 more");
+}
+
+}  // namespace
+}  // namespace swimscope::base

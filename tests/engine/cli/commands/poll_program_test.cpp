@@ -1,0 +1,195 @@
+#include "engine/cli/commands/poll_program.h"
+
+#include <array>
+#include <chrono>
+#include <memory>
+#include <sstream>
+#include <thread>
+
+#include <fcntl.h>
+#include <gtest/gtest.h>
+#include <nlohmann/json.hpp>
+#include <sys/eventfd.h>
+#include <unistd.h>
+
+#include "engine/cli/terminal/wake_up.h"
+#include "engine/session/session.h"
+#include "tests/support/loopback_address.h"
+
+namespace swimscope::cli {
+namespace {
+
+using nlohmann::json;
+using namespace std::chrono_literals;
+
+/// A real member, alone on a loopback port.
+class SingleNode {
+public:
+    explicit SingleNode(const std::string& label = {}, std::vector<base::Bytes> keys = {}) {
+        session::LiveSettings settings;
+        settings.mode = session::AccessMode::Join;
+        settings.name = "alone";
+        settings.bind = test::anyPort();
+        settings.timing = swim::Timing::Local;
+        settings.label = label;
+        settings.keys = std::move(keys);
+        m_session = *session::startLive(std::move(settings), [] {});
+        events::EventBatch batch;
+        while (address.empty()) {
+            m_session->take(batch);
+            for (const events::EventRecord& report : batch.records) {
+                if (const auto* started = std::get_if<events::SessionStarted>(&report.event)) {
+                    address = started->address.toString();
+                }
+            }
+            std::this_thread::yield();
+        }
+    }
+    std::string address;
+
+private:
+    std::unique_ptr<session::Session> m_session;
+};
+
+/// What a run printed; files hold any amount.
+struct PollOutput {
+    int code = -1;
+    std::string output;
+    std::string errors;
+
+    std::vector<json> eventsNamed(const std::string& event) const {
+        std::vector<json> all;
+        std::istringstream in(output);
+        for (std::string line; std::getline(in, line);) {
+            const json object = json::parse(line);
+            if (object["event"] == event) {
+                all.push_back(object);
+            }
+        }
+        return all;
+    }
+};
+
+std::string readFile(std::FILE* file) {
+    std::rewind(file);
+    std::string text;
+    for (int c = 0; (c = std::fgetc(file)) != EOF;) {
+        text += static_cast<char>(c);
+    }
+    std::fclose(file);
+    return text;
+}
+
+PollProgramOptions makeOptions(PollSubcommand subcommand, const std::string& address) {
+    PollProgramOptions options;
+    options.subcommand = subcommand;
+    options.json = true;
+    options.settings.seeds = {address};
+    options.settings.bind = test::anyPort();
+    options.settings.autoStart = false;
+    return options;
+}
+
+PollOutput run(const PollProgramOptions& options, int signals = -1) {
+    std::FILE* output = std::tmpfile();
+    std::FILE* errors = std::tmpfile();
+    PollOutput result;
+    result.code = runPoll(options, {-1, fileno(output), fileno(errors), signals});
+    result.output = readFile(output);
+    result.errors = readFile(errors);
+    return result;
+}
+
+TEST(PollProgram, FetchesOnceAndExits) {
+    SingleNode member;
+    const PollOutput result = run(makeOptions(PollSubcommand::Fetch, member.address));
+    EXPECT_EQ(result.code, 0) << result.errors;
+    ASSERT_EQ(result.eventsNamed("member").size(), 1u);
+    EXPECT_EQ(result.eventsNamed("member").front()["observer"], "alone");
+    EXPECT_EQ(result.eventsNamed("cost").front()["peeks"], 1);
+}
+
+TEST(PollProgram, SwitchesToAcceptedKey) {
+    const base::Bytes wrongKey(16, 1);
+    const base::Bytes right(16, 2);
+    SingleNode member({}, {right});
+    for (const PollSubcommand subcommand : {PollSubcommand::Fetch, PollSubcommand::Poll}) {
+        PollProgramOptions options = makeOptions(subcommand, member.address);
+        options.settings.keys = {wrongKey, right};
+        const PollOutput result = run(options);
+        EXPECT_EQ(result.code, 0) << result.errors;
+        EXPECT_EQ(result.eventsNamed("answer").size(), 1u);
+        const std::size_t position = result.errors.find("We go on with that key");
+        EXPECT_NE(position, std::string::npos) << result.errors;
+        EXPECT_EQ(result.errors.find("only the second", position), std::string::npos)
+            << result.errors;
+    }
+}
+
+TEST(PollProgram, DiagnosesUnreachableAddress) {
+    const std::string address = test::closedAddress(2);
+    for (const PollSubcommand subcommand :
+         {PollSubcommand::Fetch, PollSubcommand::Poll, PollSubcommand::Connectivity,
+          PollSubcommand::SampleGossip, PollSubcommand::Doctor}) {
+        PollProgramOptions options = makeOptions(subcommand, address);
+        const PollOutput result = run(options);
+        EXPECT_EQ(result.code, 3) << static_cast<int>(subcommand);
+        ASSERT_EQ(result.eventsNamed("diagnosis").size(), 1u) << static_cast<int>(subcommand);
+        EXPECT_EQ(result.eventsNamed("diagnosis").front()["verdict"], "nothing-listens");
+        EXPECT_EQ(result.errors.find("Nothing listens") != std::string::npos,
+                  subcommand != PollSubcommand::Doctor);
+    }
+}
+
+TEST(PollProgram, PrintsTextTable) {
+    SingleNode member;
+    PollProgramOptions options = makeOptions(PollSubcommand::Poll, member.address);
+    options.json = false;
+    const PollOutput result = run(options);
+    EXPECT_EQ(result.code, 0) << result.errors;
+    EXPECT_NE(result.output.find("1/1"), std::string::npos) << result.output;
+}
+
+TEST(PollProgram, RepeatsUntilTimeLimit) {
+    SingleNode member;
+    for (const PollSubcommand subcommand : {PollSubcommand::Fetch, PollSubcommand::Poll}) {
+        PollProgramOptions options = makeOptions(subcommand, member.address);
+        options.interval = 10ms;
+        options.duration = 1s;
+        options.settings.tunePoller = [](poller::PollerOptions& poller) {
+            poller.minInterval = 10ms;
+        };
+        const PollOutput result = run(options);
+        EXPECT_EQ(result.code, 0) << result.errors;
+        EXPECT_GE(result.eventsNamed("answer").size(), 2u);
+    }
+}
+
+TEST(PollProgram, SignalStopsGossipSampling) {
+    SingleNode member;
+    WakeUp signals;
+    PollProgramOptions options = makeOptions(PollSubcommand::SampleGossip, member.address);
+    options.duration = 5min;
+    std::thread signaler([&] { signals.wake(); });
+    const PollOutput result = run(options, signals.fd);
+    signaler.join();
+    EXPECT_FALSE(result.eventsNamed("cost").empty());
+}
+
+TEST(PollProgram, DoctorReportsHealthyEndpoint) {
+    SingleNode member;
+    const PollOutput result = run(makeOptions(PollSubcommand::Doctor, member.address));
+    EXPECT_EQ(result.code, 0) << result.errors;
+    EXPECT_EQ(result.eventsNamed("diagnosis").front()["verdict"], "healthy");
+    EXPECT_EQ(result.eventsNamed("diagnosis").front()["pingsUs"], "yes");
+}
+
+TEST(PollProgram, DiagnosesMissingLabel) {
+    SingleNode member("blue");
+    const PollOutput result = run(makeOptions(PollSubcommand::Fetch, member.address));
+    EXPECT_EQ(result.code, 3);
+    EXPECT_NE(result.errors.find("label"), std::string::npos) << result.errors;
+}
+
+}  // namespace
+}  // namespace swimscope::cli

@@ -1,0 +1,65 @@
+#include <string>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "engine/cli/options/lab_options.h"
+#include "engine/cli/options/node_options.h"
+#include "engine/cli/options/poll_options.h"
+
+namespace swimscope::cli {
+namespace {
+
+using Arguments = std::vector<std::string>;
+
+struct KeyParser {
+    const char* name;
+    /// Parses them; the keys that were read, and what was printed.
+    std::pair<std::size_t, std::string> (*parse)(Arguments);
+};
+
+template <typename Parsed>
+std::pair<std::size_t, std::string> summarize(const Parsed& parsed) {
+    return {parsed.options ? parsed.options->settings.keys.size() : 0,
+            parsed.output + parsed.error};
+}
+
+template <PollSubcommand kSubcommand>
+std::pair<std::size_t, std::string> parseSubcommand(Arguments arguments) {
+    arguments.emplace_back("127.0.0.1");
+    return summarize(parsePollOptions(kSubcommand, std::move(arguments), std::nullopt));
+}
+
+const std::vector<KeyParser> kKeyParsers{
+    {"node",
+     [](Arguments arguments) {
+         return summarize(parseNodeOptions(std::move(arguments), std::nullopt));
+     }},
+    {"lab",
+     [](Arguments arguments) {
+         return summarize(parseLabOptions(std::move(arguments), std::nullopt));
+     }},
+    {"peek", parseSubcommand<PollSubcommand::Fetch>},
+    {"sweep", parseSubcommand<PollSubcommand::Poll>},
+    {"tap", parseSubcommand<PollSubcommand::SampleGossip>},
+    {"links", parseSubcommand<PollSubcommand::Connectivity>},
+    {"doctor", parseSubcommand<PollSubcommand::Doctor>},
+};
+
+TEST(KeyOptions, AreRepeatableInEverySubcommand) {
+    for (const KeyParser& subcommand : kKeyParsers) {
+        const auto [keys, output] = subcommand.parse(
+            {"--key", "MDEyMzQ1Njc4OWFiY2RlZg==", "--key", "ZmVkY2JhOTg3NjU0MzIxMA=="});
+        EXPECT_EQ(keys, 2u) << subcommand.name << ": " << output;
+    }
+}
+
+TEST(KeyOptions, EveryHelpWarnsAboutProcessList) {
+    for (const KeyParser& subcommand : kKeyParsers) {
+        const std::string help = subcommand.parse({"--help"}).second;
+        EXPECT_NE(help.find("list of processes"), std::string::npos) << subcommand.name << help;
+    }
+}
+
+}  // namespace
+}  // namespace swimscope::cli

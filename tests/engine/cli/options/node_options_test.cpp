@@ -1,0 +1,167 @@
+#include "engine/cli/options/node_options.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <fstream>
+
+#include <gtest/gtest.h>
+#include <unistd.h>
+
+namespace swimscope::cli {
+namespace {
+
+constexpr const char* kKey16 = "AAECAwQFBgcICQoLDA0ODw==";
+constexpr const char* kKey32 = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
+
+session::LiveSettings parseSettings(const std::vector<std::string>& arguments,
+                                    const std::optional<std::string>& environment = std::nullopt) {
+    const ParsedNodeOptions parsed = parseNodeOptions(arguments, environment);
+    EXPECT_TRUE(parsed.options) << parsed.error;
+    return parsed.options ? parsed.options->settings : session::LiveSettings{};
+}
+
+TEST(NodeOptions, ParsesAllSettings) {
+    const ParsedNodeOptions parsed = parseNodeOptions(
+        {"--name",  "n1",     "--bind",    "127.0.0.1:5", "--advertise", "10.0.0.1:6",
+         "--join",  "a",      "--join",    "b/c:1",       "--timing",    "local",
+         "--label", "blue",   "--dialect", "serf",        "--tag",       "role=web",
+         "--tag",   "empty=", "--json",    "--merge",     "--reuse-name"},
+        std::nullopt);
+    ASSERT_TRUE(parsed.options) << parsed.error;
+    const session::LiveSettings& settings = parsed.options->settings;
+    EXPECT_TRUE(parsed.options->json);
+    EXPECT_TRUE(settings.allowMerge);
+    EXPECT_TRUE(settings.allowNameReuse);
+    EXPECT_EQ(settings.name, "n1");
+    EXPECT_EQ(settings.bind, "127.0.0.1:5");
+    EXPECT_EQ(settings.advertise, "10.0.0.1:6");
+    EXPECT_EQ(settings.seeds, (std::vector<std::string>{"a", "b/c:1"}));
+    EXPECT_EQ(settings.timing, swim::Timing::Local);
+    EXPECT_EQ(settings.label, "blue");
+    EXPECT_EQ(settings.app, "serf");
+    EXPECT_EQ(settings.tags, (apps::Tags{{"role", "web"}, {"empty", ""}}));
+}
+
+TEST(NodeOptions, ParsesAdvancedSettings) {
+    const session::LiveSettings s = parseSettings({"--bind",
+                                                   "127.0.0.1:5",
+                                                   "--bind",
+                                                   "[::1]:5",
+                                                   "--protocol",
+                                                   "1",
+                                                   "--udp-buffer-size",
+                                                   "9000",
+                                                   "--no-compression",
+                                                   "--reclaim-after",
+                                                   "1.5",
+                                                   "--require-node-names",
+                                                   "--no-tcp-pings-to",
+                                                   "n2",
+                                                   "--dns-config",
+                                                   "/x",
+                                                   "--no-verify-incoming",
+                                                   "--no-verify-outgoing",
+                                                   "--skip-inbound-label-check",
+                                                   "--allow",
+                                                   "127.0.0.0/8",
+                                                   "--allow",
+                                                   "::1/128"});
+    EXPECT_EQ(s.bind, "127.0.0.1:5 [::1]:5");
+    EXPECT_EQ(s.protocolVersion, 1);
+    EXPECT_EQ(s.udpBufferSize, 9000u);
+    EXPECT_FALSE(s.compression);
+    EXPECT_EQ(s.deadNodeReclaimTime, std::chrono::milliseconds(1500));
+    EXPECT_TRUE(s.requireNodeNames);
+    EXPECT_TRUE(s.tcpPings);
+    EXPECT_EQ(s.noTcpPingsTo, (std::vector<std::string>{"n2"}));
+    EXPECT_EQ(s.dnsConfig, "/x");
+    EXPECT_FALSE(s.verifyIncoming);
+    EXPECT_FALSE(s.verifyOutgoing);
+    EXPECT_TRUE(s.skipInboundLabelCheck);
+    EXPECT_EQ(s.allow, (std::vector<std::string>{"127.0.0.0/8", "::1/128"}));
+    EXPECT_FALSE(parseSettings({"--no-tcp-pings"}).tcpPings);
+}
+
+TEST(NodeOptions, AppliesDefaults) {
+    EXPECT_TRUE(parseSettings({}).tcpPings);
+    EXPECT_TRUE(parseSettings({}).compression);
+    EXPECT_TRUE(parseSettings({}).verifyIncoming);
+    EXPECT_TRUE(parseSettings({}).verifyOutgoing);
+
+    const session::LiveSettings settings = parseSettings({});
+    EXPECT_EQ(settings.timing, swim::Timing::Lan);
+    EXPECT_EQ(settings.app, "auto");
+    EXPECT_EQ(settings.mode, session::AccessMode::Join);
+    EXPECT_TRUE(settings.keys.empty());
+    EXPECT_EQ(parseSettings({"--meta", "hello"}).meta, base::toBytes("hello"));
+    EXPECT_EQ(parseSettings({"--meta", ""}).meta, base::Bytes());
+    EXPECT_EQ(parseSettings({"--timing", "wan"}).timing, swim::Timing::Wan);
+}
+
+TEST(NodeOptions, ReadsKeysFromCommandLineFileAndEnvironment) {
+    const std::string path = testing::TempDir() + "keys-" + std::to_string(getpid());
+    std::ofstream(path) << "# comment\n\n" << kKey32 << "\n";
+    const auto settings = parseSettings({"--key", kKey16, "--key-file", path},
+                                        std::string(",") + "AAAAAAAAAAAAAAAAAAAAAA==");
+    std::remove(path.c_str());
+    ASSERT_EQ(settings.keys.size(), 3u);
+    EXPECT_EQ(settings.keys[0].size(), 16u);
+    EXPECT_EQ(settings.keys[1].size(), 32u);
+    EXPECT_EQ(settings.keys[2], base::Bytes(16, 0));
+}
+
+TEST(NodeOptions, InvalidOptionsExitWithTwo) {
+    const std::vector<std::vector<std::string>> invalid{{"--frob"},
+                                                        {"--timing", "slow"},
+                                                        {"--key", "!"},
+                                                        {"--key", "AAAA"},
+                                                        {"--key-file", "/nonexistent/keys"},
+                                                        {"--key-file", "/"},
+                                                        {"--key-file", "/dev/null"},
+                                                        {"--key-file", ""},
+                                                        {"--tag", "novalue"},
+                                                        {"--dialect", "klingon"},
+                                                        {"--bind", "nonsense"},
+                                                        {"--label", std::string(300, 'x')},
+                                                        {"stray"}};
+    for (const auto& arguments : invalid) {
+        const ParsedNodeOptions parsed = parseNodeOptions(arguments, std::nullopt);
+        EXPECT_FALSE(parsed.options) << arguments[0];
+        EXPECT_EQ(parsed.exitCode, 2);
+        EXPECT_EQ(std::count(parsed.error.begin(), parsed.error.end(), '\n'), 1) << parsed.error;
+        EXPECT_TRUE(parsed.error.starts_with("swimscope-node: "));
+        EXPECT_TRUE(parsed.output.empty());
+    }
+    EXPECT_EQ(parseNodeOptions({"--key", "AAAA"}, std::nullopt).error,
+              "swimscope-node: a gossip key has 16, 24 or 32 bytes, key 1 has 3\n");
+}
+
+TEST(NodeOptions, RejectsEmptyKeyVariable) {
+    for (const char* value : {"", ",", "# none"}) {
+        const ParsedNodeOptions parsed = parseNodeOptions({}, value);
+        EXPECT_EQ(parsed.exitCode, 2);
+        EXPECT_EQ(parsed.error, "swimscope-node: SWIMSCOPE_KEYS is set: there is no key in it\n");
+    }
+}
+
+TEST(NodeOptions, ErrorsNeverContainKey) {
+    EXPECT_EQ(parseNodeOptions({"--key", "se!cret"}, std::nullopt).error.find("se!cret"),
+              std::string::npos);
+}
+
+TEST(NodeOptions, HelpAndVersionGoToStandardOutput) {
+    const ParsedNodeOptions help = parseNodeOptions({"--help"}, std::nullopt);
+    EXPECT_FALSE(help.options);
+    EXPECT_EQ(help.exitCode, 0);
+    for (const char* name :
+         {"--name", "--bind", "--advertise", "--join", "--timing", "--key", "--key-file", "--label",
+          "--dialect", "--tag", "--meta", "--json", "SWIMSCOPE_KEYS", "  doctor ", "  simulate "}) {
+        EXPECT_NE(help.output.find(name), std::string::npos) << name;
+    }
+    const ParsedNodeOptions version = parseNodeOptions({"--version"}, std::nullopt);
+    EXPECT_TRUE(version.output.starts_with("swimscope-node "));
+    EXPECT_EQ(version.exitCode, 0);
+}
+
+}  // namespace
+}  // namespace swimscope::cli

@@ -1,0 +1,79 @@
+#include "engine/cli/options/poll_options.h"
+
+#include <gtest/gtest.h>
+
+namespace swimscope::cli {
+namespace {
+
+using namespace std::chrono_literals;
+
+ParsedPollOptions parse(std::vector<std::string> arguments,
+                        PollSubcommand subcommand = PollSubcommand::Poll) {
+    return parsePollOptions(subcommand, std::move(arguments), std::nullopt);
+}
+
+TEST(PollOptions, ParsesAddressesAndOptions) {
+    const auto parsed =
+        parse({"127.0.0.1", "db-2:7947", "--label", "eu", "--dialect", "serf", "--json", "--watch",
+               "200ms", "--for", "1m", "--key", "MDEyMzQ1Njc4OWFiY2RlZg=="});
+    ASSERT_TRUE(parsed.options) << parsed.error;
+    const PollProgramOptions& options = *parsed.options;
+    EXPECT_EQ(options.settings.seeds, (std::vector<std::string>{"127.0.0.1", "db-2:7947"}));
+    EXPECT_EQ(options.settings.label, "eu");
+    EXPECT_EQ(options.settings.app, "serf");
+    EXPECT_EQ(options.settings.keys.size(), 1u);
+    EXPECT_FALSE(options.settings.autoStart);
+    EXPECT_TRUE(options.json);
+    EXPECT_EQ(options.interval, base::Duration(200ms));
+    EXPECT_EQ(options.duration, base::Duration(1min));
+    poller::PollerOptions poller;
+    options.settings.tunePoller(poller);
+    EXPECT_EQ(poller.minInterval, base::Duration(200ms));
+}
+
+TEST(PollOptions, KeyOptionDoesNotConsumeAddress) {
+    const auto parsed = parse(
+        {"--key", "MDEyMzQ1Njc4OWFiY2RlZg==", "--key", "YWJjZGVmMDEyMzQ1Njc4OQ==", "127.0.0.1"});
+    ASSERT_TRUE(parsed.options) << parsed.error;
+    EXPECT_EQ(parsed.options->settings.keys.size(), 2u);
+    EXPECT_EQ(parsed.options->settings.seeds.size(), 1u);
+}
+
+TEST(PollOptions, ParsesSubcommandSpecificOptions) {
+    EXPECT_EQ(parse({"a", "--name", "node-a"}, PollSubcommand::Doctor).options->name, "node-a");
+    EXPECT_EQ(parse({"a", "--rate", "20"}, PollSubcommand::SampleGossip).options->perSecond, 20);
+    const auto links = parse({"a", "--rate", "5"}, PollSubcommand::Connectivity);
+    ASSERT_TRUE(links.options);
+    poller::PollerOptions poller;
+    links.options->settings.tunePoller(poller);
+    EXPECT_EQ(poller.linksPerHelper, 5);
+    EXPECT_FALSE(parse({"a", "--name", "b"}, PollSubcommand::Fetch).options);
+}
+
+TEST(PollOptions, InvalidOptionsExitWithTwo) {
+    for (const auto& arguments :
+         std::vector<std::vector<std::string>>{{},
+                                               {"a:b:c:d:"},
+                                               {"a", "--watch", "soon"},
+                                               {"a", "--for", "0s"},
+                                               {"a", "--dialect", "klingon"},
+                                               {"a", "--protocol", "9"},
+                                               {"a", "--key", "short"},
+                                               {"a", "--frobnicate"}}) {
+        const auto parsed = parse(arguments);
+        EXPECT_FALSE(parsed.options);
+        EXPECT_EQ(parsed.exitCode, 2);
+        EXPECT_EQ(std::count(parsed.error.begin(), parsed.error.end(), '\n'), 1) << parsed.error;
+    }
+    EXPECT_FALSE(parse({"a", "--rate", "1000"}, PollSubcommand::SampleGossip).options);
+}
+
+TEST(PollOptions, HelpListsExitStatus) {
+    const auto parsed = parse({"--help"}, PollSubcommand::Fetch);
+    EXPECT_FALSE(parsed.options);
+    EXPECT_EQ(parsed.exitCode, 0);
+    EXPECT_NE(parsed.output.find("3 unreachable"), std::string::npos);
+}
+
+}  // namespace
+}  // namespace swimscope::cli

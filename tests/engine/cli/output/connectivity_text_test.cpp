@@ -1,0 +1,56 @@
+#include "engine/cli/output/connectivity_text.h"
+
+#include <gtest/gtest.h>
+
+namespace swimscope::cli {
+namespace {
+
+using namespace std::chrono_literals;
+using LinkVerdict = poller::LinkProbed::Verdict;
+
+LinkMap makeLinkMap(const std::vector<poller::LinkProbed>& links) {
+    LinkMap map;
+    for (const poller::LinkProbed& link : links) {
+        map[{link.from, link.to}] = link;
+    }
+    return map;
+}
+
+TEST(ConnectivityText, PrintsRoundTripMatrix) {
+    const std::string text =
+        connectivityText(makeLinkMap({{"a", "b", LinkVerdict::Reachable, 2ms, {}, {}},
+                                      {"b", "a", LinkVerdict::HelperUnresponsive, {}, {}, {}}}));
+    EXPECT_EQ(text,
+              "1 of 2 directed pairs reach each other, 1 could not be measured\n"
+              "FROM \\ TO (ms)  a  b\n"
+              "a               -  2.0\n"
+              "b               ?  -\n"
+              "b -> a: b did not say\n");
+}
+
+TEST(ConnectivityText, AsymmetricPairsComeFirst) {
+    const std::string text =
+        connectivityText(makeLinkMap({{"a", "b", LinkVerdict::Unreachable, {}, {}, {}},
+                                      {"b", "a", LinkVerdict::Unreachable, {}, {}, {}},
+                                      {"c", "d", LinkVerdict::Unreachable, {}, {}, true},
+                                      {"d", "c", LinkVerdict::Unreachable, {}, {}, false}}));
+    const auto oneWay = text.find("d -> c: packets do not arrive");
+    const auto both = text.find("a -> b: no answer");
+    ASSERT_NE(oneWay, std::string::npos) << text;
+    ASSERT_NE(both, std::string::npos) << text;
+    EXPECT_LT(oneWay, both);
+}
+
+TEST(ConnectivityText, OmitsMatrixForLargeCluster) {
+    LinkMap map;
+    for (int i = 0; i < 200; ++i) {
+        const std::string name = "n" + std::to_string(i);
+        map[{name, "x"}] = {name, "x", LinkVerdict::Unreachable, {}, {}, {}};
+    }
+    const std::string text = connectivityText(map);
+    EXPECT_EQ(text.find("FROM"), std::string::npos);
+    EXPECT_NE(text.find("and 100 more pairs"), std::string::npos);
+}
+
+}  // namespace
+}  // namespace swimscope::cli

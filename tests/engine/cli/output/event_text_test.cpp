@@ -1,0 +1,68 @@
+#include "engine/cli/output/event_text.h"
+
+#include <algorithm>
+
+#include <gtest/gtest.h>
+
+#include "member_builder.h"
+
+namespace swimscope::cli {
+namespace {
+
+TEST(EventText, EveryEventIsPrintableCompleteLines) {
+    for (const events::EventRecord& report : sampleRecords()) {
+        const std::string text = eventText(report);
+        EXPECT_TRUE(text.empty() || text.back() == '\n');
+        EXPECT_TRUE(base::isPrintableUtf8(base::asBytes(text))) << text;
+    }
+}
+
+TEST(EventText, IncludesTimeNameAndAddress) {
+    const std::string text = eventText(makeRecord(swim::Event(swim::Joined{aliveMember("n1")})));
+    EXPECT_NE(text.find(":01.500 joined     n1 at 10.0.0.1:7946"), std::string::npos) << text;
+}
+
+TEST(EventText, RequestedMetricsYieldOneLineEach) {
+    events::NodeMetrics metrics;
+    metrics.id = 7;
+    metrics.counters.modify([](swim::Counters& counters) { counters.bytesOut = 1234; });
+    const std::string text = eventText(makeRecord(metrics));
+    EXPECT_NE(text.find("counter    udp.sent 1234\n"), std::string::npos) << text;
+    EXPECT_NE(text.find("counter    probeNode.meanMs 0.00\n"), std::string::npos);
+}
+
+TEST(EventText, DistinguishesStaleEntryFromSuspicion) {
+    const auto textFor = [](const char* suspecter) {
+        return eventText(makeRecord(swim::Event(swim::SelfRefuted{4, suspecter})));
+    };
+    EXPECT_NE(textFor("").find("a peer still held our old record"), std::string::npos);
+    EXPECT_NE(textFor("n2").find("the suspicion of n2"), std::string::npos);
+}
+
+TEST(EventText, OmitsRoutineEvents) {
+    EXPECT_EQ(eventText(makeRecord(events::NodeMetrics{})), "");
+    EXPECT_EQ(eventText(makeRecord(
+                  swim::Event(swim::ProbeAnswered{"n1", swim::ProbeKind::Direct, {}, {}}))),
+              "");
+    EXPECT_NE(eventText(makeRecord(
+                  swim::Event(swim::ProbeAnswered{"n1", swim::ProbeKind::Application, {}, {}}))),
+              "");
+}
+
+TEST(EventText, EscapesTerminalControlSequences) {
+    const std::string text =
+        eventText(makeRecord(swim::Event(swim::Joined{aliveMember("\x1b[31mred\n")})));
+    EXPECT_EQ(text.find('\x1b'), std::string::npos);
+    EXPECT_EQ(printable("\x1b[1m\n"), "\\x1b[1m\\x0a");
+    EXPECT_EQ(printable("grün"), "grün");
+}
+
+TEST(EventText, MemberListingYieldsOneLinePerMember) {
+    const std::string text = eventText(
+        makeRecord(events::MemberListing{{aliveMember("a"), aliveMember("b")}, 1, false}));
+    EXPECT_EQ(std::count(text.begin(), text.end(), '\n'), 2);
+    EXPECT_NE(text.find("b at 10.0.0.1:7946 alive, incarnation 3"), std::string::npos);
+}
+
+}  // namespace
+}  // namespace swimscope::cli

@@ -1,0 +1,92 @@
+#pragma once
+
+#include <utility>
+#include <vector>
+
+#include "engine/cli/output/wall_time.h"
+#include "engine/events/event_record.h"
+#include "engine/poller/event.h"
+
+namespace swimscope::cli {
+
+/// What `observer` says of a and b, with `stateOfB` for b; b calls itself by a name that no
+/// terminal should see as it is.
+inline poller::MemberViewRef makeView(const std::string& observer, poller::ReportedState stateOfB) {
+    auto view = std::make_shared<poller::MemberView>();
+    view->observer = observer;
+    view->address = *base::Endpoint::parse(observer == "a" ? "10.0.0.1:7946" : "10.0.0.2:7946");
+    view->wireBytes = 99;
+    view->receivedAt = base::Instant(std::chrono::seconds(2));
+    const auto row = [&](const std::string& name, const char* at, poller::ReportedState state) {
+        auto record = wire::Identity::create(name, *base::Endpoint::parse(at),
+                                             base::toBytes(std::string_view("role=db")), {});
+        view->rows.edit().push_back({record, 3, state});
+    };
+    row("a", "10.0.0.1:7946", poller::ReportedState::Alive);
+    row("b\x1b[2J", "10.0.0.2:7946", stateOfB);
+    return view;
+}
+
+inline events::EventRecord recordAt(std::chrono::seconds at, events::SessionEvent event) {
+    return {0, base::Instant(at), std::chrono::system_clock::time_point(at), std::move(event)};
+}
+
+inline diagnosis::Finding makeFinding(diagnosis::Severity severity = diagnosis::Severity::Warning) {
+    diagnosis::Finding finding;
+    finding.cause = diagnosis::CauseCode::Partition;
+    finding.severity = severity;
+    finding.subject = "a|b";
+    finding.text = base::verbatim("Two islands.");
+    finding.evidence = {base::verbatim("a sees a"), base::verbatim("b sees b")};
+    finding.advice = base::verbatim("Join them.");
+    finding.nodes = {"a", "b"};
+    return finding;
+}
+
+/// A member of whom `agree` of `of` say the same.
+inline diagnosis::MemberStatus makeMember(const std::string& name, diagnosis::NodeVerdict verdict,
+                                          std::uint32_t agree = 2, std::uint32_t of = 2) {
+    diagnosis::NodeEvaluation member;
+    member.nodeVerdict = verdict;
+    member.agreeing = agree;
+    member.voters = of;
+    return {wire::Identity::create({name, *base::Endpoint::parse("10.0.0.9:7946")}), member};
+}
+
+/// The same member, after `change` was made to what is known of it.
+template <typename Change>
+diagnosis::MemberStatus withChange(const diagnosis::MemberStatus& member, Change change) {
+    diagnosis::NodeEvaluation evaluation = *member.evaluation();
+    change(evaluation);
+    return {member.identity(), evaluation};
+}
+
+/// What follows from these views; members must come by name.
+inline diagnosis::ClusterStatus makeStatus(const std::vector<diagnosis::MemberStatus>& members,
+                                           const std::vector<poller::MemberViewRef>& views = {}) {
+    diagnosis::ClusterStatus status;
+    for (const poller::MemberViewRef& view : views) {
+        status.matrix.updateView(view);
+    }
+    for (const diagnosis::MemberStatus& member : members) {
+        status.matrix.addMember(std::string(member.name()));
+        status.counts.add(member.nodeVerdict());
+        status.members.append(member);
+    }
+    status.matrix.computeSummaries();
+    status.headline.healthy = true;
+    return status;
+}
+
+inline events::StatusUpdated statusUpdate(diagnosis::ClusterStatus status) {
+    return {std::make_shared<const diagnosis::ClusterStatus>(std::move(status))};
+}
+/// The same with these findings, whoever the members are.
+inline events::StatusUpdated statusUpdate(std::vector<diagnosis::Finding> findings) {
+    diagnosis::ClusterStatus status = makeStatus({});
+    status.at = base::Instant(std::chrono::seconds(3));
+    status.findings = std::move(findings);
+    return statusUpdate(std::move(status));
+}
+
+}  // namespace swimscope::cli

@@ -1,0 +1,61 @@
+#include "engine/cli/output/poll_text.h"
+
+#include <gtest/gtest.h>
+
+#include "poll_builder.h"
+#include "tests/support/diagnosis_builder.h"
+
+namespace swimscope::cli {
+namespace {
+
+bool mentions(const std::string& text, std::string_view part) {
+    return text.find(part) != std::string::npos;
+}
+
+TEST(PollText, TableIsAlignedAndEscaped) {
+    const std::string text = viewText(*makeView("a", poller::ReportedState::Suspect), "auto");
+    EXPECT_TRUE(mentions(text, "a at 10.0.0.1:7946 lists 2 members (99 bytes)")) << text;
+    EXPECT_TRUE(mentions(text, "NODE      ADDRESS        STATE    INCARNATION  TAGS")) << text;
+    EXPECT_TRUE(mentions(text, "b\\x1b[2J  10.0.0.2:7946  suspect  3            role=db")) << text;
+    EXPECT_FALSE(mentions(text, "\x1b"));
+}
+
+TEST(PollText, MarksPartialResponse) {
+    poller::MemberView view = *makeView("a", poller::ReportedState::Alive);
+    view.partial = true;
+    view.reason = base::verbatim("it broke off");
+    EXPECT_TRUE(mentions(viewText(view, "auto"), "partial: it broke off"));
+}
+
+TEST(PollText, DiagnosisHasSummaryEvidenceAndAdvice) {
+    EXPECT_EQ(diagnosisText(test::makeEndpointDiagnosis(
+                  "10.0.0.1:7946", diagnosis::CauseCode::NothingListens, "Nothing listens.")),
+              "Nothing listens.\n    TCP: sent\n    TCP: got\n    bytes 0a00\n    -> Do it.\n");
+}
+
+TEST(PollText, PrintsEachGossipMessageOnce) {
+    poller::GossipReceived gossip;
+    gossip.kind = poller::GossipKind::Dead;
+    gossip.node = "c";
+    gossip.from = "a";
+    gossip.sender = "b";
+    EXPECT_EQ(gossipText(gossip), "died       c says a, incarnation 0 (told by b)");
+    gossip.from = "c";
+    EXPECT_EQ(gossipText(gossip), "left       c, incarnation 0 (told by b)");
+    gossip.kind = poller::GossipKind::Suspect;
+    gossip.from = "a";
+    EXPECT_EQ(gossipText(gossip), "suspected  c by a, incarnation 0 (told by b)");
+    gossip.kind = poller::GossipKind::User;
+    EXPECT_EQ(gossipText(gossip), "message    0 bytes (told by b)");
+    gossip.isFirst = false;
+    EXPECT_EQ(gossipText(gossip), "");
+}
+
+TEST(PollText, TrafficIncludesRetransmissions) {
+    events::PollerMetrics cost;
+    cost.gossip = 1;
+    EXPECT_TRUE(mentions(trafficText(cost), "1 retransmission used up"));
+}
+
+}  // namespace
+}  // namespace swimscope::cli

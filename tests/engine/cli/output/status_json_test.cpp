@@ -1,0 +1,117 @@
+#include "engine/cli/output/status_json.h"
+
+#include <sstream>
+
+#include <gtest/gtest.h>
+#include <nlohmann/json.hpp>
+
+#include "poll_builder.h"
+
+namespace swimscope::cli {
+namespace {
+
+using nlohmann::json;
+using namespace std::chrono_literals;
+
+/// Ten seconds after everything began, at 00:01:40 of the first day.
+const WallAnchor kNow{base::Instant(10s), std::chrono::system_clock::time_point(100s)};
+
+std::vector<json> lines(const std::string& text) {
+    std::vector<json> all;
+    std::istringstream in(text);
+    for (std::string line; std::getline(in, line);) {
+        all.push_back(json::parse(line));
+        EXPECT_EQ(all.back()["at"], "1970-01-01T00:01:40.000Z");
+    }
+    return all;
+}
+
+TEST(StatusJson, VerdictIncludesAgreementAndRole) {
+    diagnosis::MemberStatus server =
+        makeMember("db", {diagnosis::Verdict::Alive, true, false}, 2, 3);
+    server = withChange(server, [](diagnosis::NodeEvaluation& evaluation) {
+        evaluation.since = base::Instant(4s);
+        evaluation.suspectedBy = {"web"};
+        evaluation.role.modify([](apps::MemberRole& role) {
+            role.product = "Consul";
+            role.version = "1.18.2";
+        });
+    });
+    const auto output = lines(
+        verdictsJson(makeStatus({server, makeMember("web", {diagnosis::Verdict::Dead})}), kNow));
+    ASSERT_EQ(output.size(), 2u);
+    EXPECT_EQ(output[0]["event"], "verdict");
+    EXPECT_EQ(output[0]["node"], "db");
+    EXPECT_EQ(output[0]["verdict"], "disputed");
+    EXPECT_EQ(output[0]["state"], "alive");
+    EXPECT_EQ(output[0]["unread"], false);
+    EXPECT_EQ(output[0]["since"], "1970-01-01T00:01:34.000Z");
+    EXPECT_EQ(output[0]["agree"], 2);
+    EXPECT_EQ(output[0]["of"], 3);
+    EXPECT_EQ(output[0]["accusers"], json{"web"});
+    EXPECT_EQ(output[0]["product"], "Consul");
+    EXPECT_EQ(output[0]["version"], "1.18.2");
+    EXPECT_FALSE(output[0].contains("segment"));
+    EXPECT_EQ(output[1]["verdict"], "dead");
+}
+
+TEST(StatusJson, PrintsVerdictsOnlyForUpdatedMembers) {
+    const auto previous = makeStatus({makeMember("db", {diagnosis::Verdict::Alive}),
+                                      makeMember("web", {diagnosis::Verdict::Alive})});
+    auto now = makeStatus({makeMember("api", {diagnosis::Verdict::Alive}),
+                           makeMember("db", {diagnosis::Verdict::Alive}),
+                           makeMember("web", {diagnosis::Verdict::Dead})});
+    now.members.edit(1) = previous.members[0];
+    const auto updatesJson = [](const diagnosis::ClusterStatus& before,
+                                const diagnosis::ClusterStatus& after) {
+        std::string text;
+        printVerdicts(before.members, after, kNow,
+                      [&text](const std::string& line) { text += line; });
+        return text;
+    };
+    const auto output = lines(updatesJson(previous, now));
+    ASSERT_EQ(output.size(), 2u);
+    EXPECT_EQ(output[0]["node"], "api");
+    EXPECT_EQ(output[1]["node"], "web");
+    EXPECT_EQ(output[1]["verdict"], "dead");
+    EXPECT_EQ(updatesJson(now, now), "");
+}
+
+TEST(StatusJson, FindingIncludesCauseAndStartTime) {
+    diagnosis::Finding finding = makeFinding();
+    finding.since = base::Instant(7s);
+    auto output = lines(findingJson(finding, kNow));
+    ASSERT_EQ(output.size(), 1u);
+    EXPECT_EQ(output[0]["cause"], "split");
+    EXPECT_EQ(output[0]["kind"], "split");
+    EXPECT_EQ(output[0]["severity"], "warning");
+    EXPECT_EQ(output[0]["text"], "Two islands.");
+    EXPECT_EQ(output[0]["evidence"], (json{"a sees a", "b sees b"}));
+    EXPECT_EQ(output[0]["advice"], "Join them.");
+    EXPECT_EQ(output[0]["since"], "1970-01-01T00:01:37.000Z");
+    EXPECT_EQ(output[0]["sinceBefore"], false);
+    EXPECT_FALSE(output[0].contains("until"));
+    finding.until = base::Instant(9s);
+    output = lines(findingJson(finding, kNow));
+    ASSERT_EQ(output.size(), 2u);
+    EXPECT_EQ(output[0]["until"], "1970-01-01T00:01:39.000Z");
+    EXPECT_EQ(output[1]["event"], "findingOver");
+    EXPECT_EQ(output[1]["cause"], "split");
+}
+
+TEST(StatusJson, ChangeIncludesTime) {
+    diagnosis::Change change;
+    change.kind = diagnosis::Change::Kind::Died;
+    change.at = base::Instant(1s);
+    change.node = "db";
+    change.text = base::verbatim("db died.");
+    const auto output = lines(changeJson(change, kNow)).front();
+    EXPECT_EQ(output["event"], "change");
+    EXPECT_EQ(output["kind"], "died");
+    EXPECT_EQ(output["node"], "db");
+    EXPECT_EQ(output["happened"], "1970-01-01T00:01:31.000Z");
+    EXPECT_EQ(output["text"], "db died.");
+}
+
+}  // namespace
+}  // namespace swimscope::cli

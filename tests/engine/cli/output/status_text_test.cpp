@@ -1,0 +1,72 @@
+#include "engine/cli/output/status_text.h"
+
+#include <gtest/gtest.h>
+
+#include "engine/cli/output/event_text.h"
+#include "poll_builder.h"
+
+namespace swimscope::cli {
+namespace {
+
+using diagnosis::Verdict;
+using namespace std::chrono_literals;
+
+const WallAnchor kAnchor{base::Instant(0s), {}};
+
+bool containsText(const std::string& text, std::string_view part) {
+    return text.find(part) != std::string::npos;
+}
+
+TEST(StatusText, PrintsCountsAndSortsBySeverity) {
+    const std::string text =
+        membersText(makeStatus({makeMember("a", {Verdict::Alive}),
+                                makeMember("b\x1b[2J", {Verdict::Dead}, 1, 1),
+                                makeMember("c", {Verdict::Alive, /*disputed=*/true, false}, 1, 2),
+                                makeMember("d", {Verdict::Alive, false, /*unread=*/true})}),
+                    kAnchor);
+    EXPECT_EQ(text.rfind("4 members: 2 alive, 1 dead, 1 disputed\n", 0), 0u) << text;
+    const std::size_t dead = text.find("b\\x1b[2J  10.0.0.9:7946  dead");
+    const std::size_t disputed = text.find("alive, disputed  1/2");
+    const std::size_t unread = text.find("alive, unread");
+    EXPECT_LT(dead, disputed) << text;
+    EXPECT_LT(disputed, unread) << text;
+    EXPECT_LT(unread, text.find("a         10.0.0.9:7946  alive")) << text;
+    EXPECT_FALSE(containsText(text, "\x1b"));
+}
+
+TEST(StatusText, ListsDisagreeingObservers) {
+    const auto status = [](poller::ReportedState ofA, poller::ReportedState ofB) {
+        return makeStatus(
+            {makeMember("a", {Verdict::Alive}), makeMember("b\x1b[2J", {Verdict::Alive})},
+            {makeView("a", ofA), makeView("b", ofB)});
+    };
+    EXPECT_FALSE(containsText(
+        membersText(status(poller::ReportedState::Alive, poller::ReportedState::Alive), kAnchor),
+        "alive for"));
+    const std::string text =
+        membersText(status(poller::ReportedState::Suspect, poller::ReportedState::Alive), kAnchor);
+    EXPECT_TRUE(containsText(text, "alive for b; suspect for a")) << text;
+}
+
+TEST(StatusText, MarksUnknownStartTime) {
+    diagnosis::MemberStatus died = makeMember("a", {Verdict::Dead});
+    diagnosis::MemberStatus found = makeMember("b", {Verdict::Dead});
+    found = withChange(
+        found, [](diagnosis::NodeEvaluation& evaluation) { evaluation.sinceIsUpperBound = true; });
+    const std::string both = membersText(makeStatus({died, found}), kAnchor);
+    EXPECT_TRUE(containsText(both, "since " + timeOfDay(kAnchor.wall).substr(0, 8))) << both;
+    EXPECT_TRUE(containsText(both, "since before " + timeOfDay(kAnchor.wall).substr(0, 8))) << both;
+    EXPECT_FALSE(containsText(membersText(makeStatus({found}), kAnchor), "since"))
+        << "at the first look it says nothing";
+}
+
+TEST(StatusText, PrintsFindingWithEvidenceAndAdvice) {
+    const diagnosis::Finding finding = makeFinding();
+    EXPECT_EQ(findingsText(std::span(&finding, 1), kAnchor),
+              "warning split since " + timeOfDay(kAnchor.wall).substr(0, 8) +
+                  ": Two islands.\n    a sees a\n    b sees b\n    -> Join them.\n");
+    EXPECT_EQ(findingsText({}, kAnchor), "");
+}
+
+}  // namespace
+}  // namespace swimscope::cli

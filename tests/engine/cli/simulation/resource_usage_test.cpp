@@ -1,0 +1,16 @@
+#include "engine/cli/simulation/resource_usage.h"
+
+#include <gtest/gtest.h>
+
+namespace swimscope::cli {
+namespace {
+
+TEST(ResourceUsage, ReturnsPlausibleValues) {
+    const double before = cpuSeconds();
+    EXPECT_GE(cpuSeconds(), before);
+    EXPECT_GT(peakBytes(), 1u << 20);
+    EXPECT_LT(peakBytes(), 1ull << 40);
+}
+
+}  // namespace
+}  // namespace swimscope::cli

@@ -1,0 +1,61 @@
+#include "engine/cli/simulation/study_options.h"
+
+#include <algorithm>
+
+#include <gtest/gtest.h>
+
+namespace swimscope::cli {
+namespace {
+
+TEST(StudyCommandLine, ParsesStudyAndFormat) {
+    const auto parsed =
+        parseStudyCommand({"lifeguard", "--seed", "9", "--csv", "--svg", "a.svg", "--quick"});
+    ASSERT_TRUE(parsed.command);
+    EXPECT_EQ(parsed.command->kind, StudyCommand::Kind::Lifeguard);
+    EXPECT_EQ(parsed.command->format, StudyCommand::Format::Csv);
+    EXPECT_EQ(parsed.command->svgFile, "a.svg");
+    EXPECT_EQ(parsed.command->options.seed, 9u);
+    EXPECT_TRUE(parsed.command->options.quick);
+    EXPECT_EQ(parseStudyCommand({"swim"}).command->format, StudyCommand::Format::Text);
+    EXPECT_EQ(parseStudyCommand({"spread", "--json"}).command->format, StudyCommand::Format::Json);
+}
+
+TEST(StudyCommandLine, ParsesCauseAndMode) {
+    const auto parsed = parseStudyCommand(
+        {"diagnosis", "--cause", "split", "--contact", "tap", "--seed", "7", "--incidents", "30"});
+    ASSERT_TRUE(parsed.command);
+    EXPECT_EQ(parsed.command->diagnosis.cause, diagnosis::CauseCode::Partition);
+    EXPECT_EQ(parsed.command->diagnosis.mode, sim::AccessMode::Observe);
+    EXPECT_EQ(parsed.command->diagnosis.seed, 7u);
+    EXPECT_EQ(parsed.command->diagnosis.incidents, 30u);
+    EXPECT_EQ(parseStudyCommand({"diagnosis", "--explain"}).command->diagnosis.incidents, 1u);
+    EXPECT_TRUE(parseStudyCommand({"diagnosis", "--cause", "quiet"}).command->diagnosis.quietOnly);
+}
+
+TEST(StudyCommandLine, InvalidOptionsExitWithTwo) {
+    for (const auto& arguments :
+         std::vector<std::vector<std::string>>{{},
+                                               {"swum"},
+                                               {"swim", "--json", "--csv"},
+                                               {"swim", "--seed", "x"},
+                                               {"swim", "more"},
+                                               {"swim", "--cause", "dead"},
+                                               {"diagnosis", "--csv"},
+                                               {"diagnosis", "--cause", "x"},
+                                               {"diagnosis", "--contact", "x"}}) {
+        const auto parsed = parseStudyCommand(arguments);
+        EXPECT_FALSE(parsed.command);
+        EXPECT_EQ(parsed.exitCode, 2);
+        EXPECT_EQ(std::count(parsed.error.begin(), parsed.error.end(), '\n'), 1) << parsed.error;
+    }
+}
+
+TEST(StudyCommandLine, PrintsHelp) {
+    const auto parsed = parseStudyCommand({"--help"});
+    EXPECT_FALSE(parsed.command);
+    EXPECT_EQ(parsed.exitCode, 0);
+    EXPECT_NE(parsed.output.find("lifeguard"), std::string::npos);
+}
+
+}  // namespace
+}  // namespace swimscope::cli

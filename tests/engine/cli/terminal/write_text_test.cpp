@@ -1,0 +1,66 @@
+#include "engine/cli/terminal/write_text.h"
+
+#include <cerrno>
+#include <csignal>
+#include <string>
+#include <thread>
+#include <utility>
+
+#include <fcntl.h>
+#include <gtest/gtest.h>
+#include <unistd.h>
+
+namespace swimscope::cli {
+namespace {
+
+struct TextPipe {
+    int ends[2] = {-1, -1};
+    TextPipe() { EXPECT_EQ(::pipe(ends), 0); }
+    ~TextPipe() {
+        ::close(ends[0]);
+        ::close(ends[1]);
+    }
+};
+
+TEST(WriteText, WritesEverythingToSlowNonBlockingPipe) {
+    TextPipe pipe;
+    ::fcntl(pipe.ends[1], F_SETFL, O_NONBLOCK);
+    const std::string text(1 << 20, 'x');
+    std::string read;
+    std::thread reader([&] {
+        char buffer[4096];
+        while (read.size() < text.size()) {
+            const ssize_t got = ::read(pipe.ends[0], buffer, sizeof buffer);
+            if (got <= 0) {
+                return;
+            }
+            read.append(buffer, static_cast<std::size_t>(got));
+        }
+    });
+    writeText(pipe.ends[1], text);
+    reader.join();
+    EXPECT_EQ(read, text);
+}
+
+TEST(WriteText, StopsWhenReaderIsGone) {
+    std::signal(SIGPIPE, SIG_IGN);
+    TextPipe pipe;
+    ::close(std::exchange(pipe.ends[0], -1));
+    EXPECT_EQ(writeText(pipe.ends[1], "nobody hears this"), 0);
+    EXPECT_EQ(errno, EPIPE);
+}
+
+TEST(WriteText, ReportsFullDisk) {
+    TextPipe pipe;
+    const int full = ::open("/dev/full", O_WRONLY);
+    ASSERT_GE(full, 0);
+    EXPECT_EQ(exitCodeAfter(writeText(full, "lost"), pipe.ends[1], 0), 1);
+    ::close(full);
+    char output[256];
+    const ssize_t size = ::read(pipe.ends[0], output, sizeof output);
+    EXPECT_NE(std::string(output, static_cast<std::size_t>(size)).find("cannot be written"),
+              std::string::npos);
+}
+
+}  // namespace
+}  // namespace swimscope::cli

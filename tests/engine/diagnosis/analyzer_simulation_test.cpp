@@ -1,0 +1,237 @@
+// Insight against clusters of real nodes in virtual time: nothing where all is well, and what is
+// wrong where something is.
+#include <algorithm>
+#include <cstdlib>
+
+#include <gtest/gtest.h>
+
+#include "engine/diagnosis/analyzer.h"
+#include "tests/support/analyzed_cluster.h"
+
+namespace swimscope::diagnosis {
+namespace {
+
+using namespace std::chrono_literals;
+using test::AnalyzedCluster;
+using test::convergedCluster;
+
+std::string reproductionHint(std::uint64_t seed) {
+    return "repeat with SWIMSCOPE_SEED=" + std::to_string(seed) + " diagnosis_test " +
+           "--gtest_filter=" +
+           ::testing::UnitTest::GetInstance()->current_test_info()->test_suite_name() + "." +
+           ::testing::UnitTest::GetInstance()->current_test_info()->name();
+}
+
+/// 1 to `count`, or the one that the environment asks for.
+std::vector<std::uint64_t> seeds(std::uint64_t count) {
+    if (const char* item = std::getenv("SWIMSCOPE_SEED")) {
+        return {std::strtoull(item, nullptr, 10)};
+    }
+    std::vector<std::uint64_t> all;
+    for (std::uint64_t seed = 1; seed <= count; ++seed) {
+        all.push_back(seed);
+    }
+    return all;
+}
+
+/// Work as a healthy cluster does it: messages, changed metadata, each at a moment of its own.
+void scheduleLoad(sim::Cluster& cluster, std::uint64_t seed, base::Duration duration) {
+    base::Random random(seed);
+    for (base::Duration at = 1s; at < duration; at += 500ms) {
+        const auto host = static_cast<sim::HostId>(1 + random.below(cluster.size()));
+        const std::string text = "work " + std::to_string(random.below(1000000));
+        const bool meta = random.below(4) == 0;
+        cluster.at(cluster.now() + at, [&cluster, host, text, meta] {
+            if (meta) {
+                EXPECT_TRUE(cluster.apply(
+                    sim::SetMeta{host, base::toBytes(std::string_view("v=" + text))}));
+            } else {
+                EXPECT_TRUE(
+                    cluster.apply(sim::BroadcastText{host, base::toBytes(std::string_view(text))}));
+            }
+        });
+    }
+}
+
+TEST(AnalyzerSimulation, HealthyClusterUnderLoadHasNoFindings) {
+    for (const std::uint64_t seed : seeds(100)) {
+        SCOPED_TRACE(reproductionHint(seed));
+        AnalyzedCluster analysis(convergedCluster(3 + seed % 18, seed));
+        scheduleLoad(analysis.polled.cluster, seed, 25s);
+        EXPECT_TRUE(analysis.run(30s, [&] { return !analysis.history.empty(); }))
+            << analysis.dump();
+        EXPECT_EQ(analysis.status().matrix.observers().size(), analysis.polled.cluster.size());
+    }
+}
+
+TEST(AnalyzerSimulation, MinorLossAndLatencyCauseNoFindings) {
+    for (const std::uint64_t seed : seeds(25)) {
+        SCOPED_TRACE(reproductionHint(seed));
+        AnalyzedCluster analysis(convergedCluster(3 + seed % 18, seed));
+        ASSERT_TRUE(analysis.polled.cluster.apply(sim::SetLoss{{}, 0.02}));
+        ASSERT_TRUE(analysis.polled.cluster.apply(
+            sim::SetLatency{{}, sim::Latency::lognormal(2ms, /*sigmaPercent=*/80)}));
+        scheduleLoad(analysis.polled.cluster, seed, 25s);
+        EXPECT_TRUE(analysis.run(30s, [&] { return !analysis.history.empty(); }))
+            << analysis.dump();
+    }
+}
+
+TEST(AnalyzerSimulation, SequentialJoinsCauseNoFindings) {
+    for (const std::uint64_t seed : seeds(25)) {
+        SCOPED_TRACE(reproductionHint(seed));
+        auto options = convergedCluster(3 + seed % 18, seed);
+        options.converged = false;
+        AnalyzedCluster analysis(std::move(options));
+        EXPECT_TRUE(analysis.run(20s, [&] { return !analysis.history.empty(); }))
+            << analysis.dump();
+        EXPECT_EQ(analysis.status().matrix.observers().size(), analysis.polled.cluster.size());
+    }
+}
+
+/// What the member became since the last call, in order.
+std::vector<Change::Kind> takeVerdictChanges(Analyzer& record, const std::string& node) {
+    using enum Change::Kind;
+    std::vector<Change::Kind> kinds;
+    for (const Change& change : record.takeChanges()) {
+        const bool verdict = change.kind == Suspected || change.kind == Died ||
+                             change.kind == Left || change.kind == Returned;
+        if (verdict && change.node == node) {
+            kinds.push_back(change.kind);
+        }
+    }
+    return kinds;
+}
+
+/// Somebody is to be alarmed, and about something else than links.
+bool blamesMembers(const Finding& finding) {
+    return finding.severity != Severity::Info && finding.cause != CauseCode::LinkBroken;
+}
+
+/// The doubts travel by way of the one that reaches everybody, and are refuted the same way. To
+/// blame somebody for them would blame the innocent.
+TEST(AnalyzerSimulation, BridgedPartitionBlamesNoNode) {
+    std::size_t evaluations = 0;
+    std::size_t wrong = 0;
+    std::size_t early = 0;
+    std::size_t isolatedCount = 0;
+    for (const std::uint64_t seed : seeds(20)) {
+        SCOPED_TRACE(reproductionHint(seed));
+        AnalyzedCluster analysis(convergedCluster(7, seed), 1s,
+                                 AnalyzedCluster::AccessMode::ObserveTcp);
+        analysis.run(10s);
+        for (sim::HostId left = 2; left <= 4; ++left) {
+            for (sim::HostId right = 5; right <= 7; ++right) {
+                ASSERT_TRUE(analysis.polled.cluster.apply(sim::Cut{left, right}));
+            }
+        }
+        EXPECT_FALSE(analysis.run(60s, [&] {
+            ++early;
+            isolatedCount += analysis.find(CauseCode::Isolated) ? 1 : 0;
+            return analysis.find(CauseCode::LinkBroken, "cluster") != nullptr;
+        })) << analysis.dump();
+        analysis.run(60s, [&] {
+            const std::vector<Finding>& now = analysis.status().findings;
+            ++evaluations;
+            wrong += std::any_of(now.begin(), now.end(), blamesMembers) ? 1 : 0;
+            return false;
+        });
+    }
+    EXPECT_LT(100 * wrong, evaluations);
+    EXPECT_LT(20 * isolatedCount, early);
+}
+
+TEST(AnalyzerSimulation, KilledMemberBecomesSuspectThenDead) {
+    for (const std::uint64_t seed : seeds(10)) {
+        SCOPED_TRACE(reproductionHint(seed));
+        AnalyzedCluster analysis(convergedCluster(9, seed), 500ms);
+        analysis.run(10s);
+        analysis.analyzer.takeChanges();
+        ASSERT_TRUE(analysis.polled.cluster.apply(sim::Kill{5}));
+        EXPECT_FALSE(analysis.run(60s, [&] {
+            return analysis.status().find("n-0005")->verdict() == Verdict::Dead;
+        })) << analysis.dump();
+        EXPECT_EQ(takeVerdictChanges(analysis.analyzer, "n-0005"),
+                  (std::vector{Change::Kind::Suspected, Change::Kind::Died}));
+        // Its port refuses, so that the doubts of others are evidence and no finding of their own.
+        EXPECT_TRUE(analysis.waitForFinding(CauseCode::Dead, "n-0005", 30s)) << analysis.dump();
+        EXPECT_TRUE(analysis.status().find("n-0005")->history()->firstSuspicion) << analysis.dump();
+        EXPECT_FALSE(analysis.status().find("n-0005")->suspectedBy().empty()) << analysis.dump();
+        EXPECT_EQ(analysis.find(CauseCode::Partition), nullptr) << analysis.dump();
+    }
+}
+
+TEST(AnalyzerSimulation, ReportsPartitionWithBothGroups) {
+    for (const std::uint64_t seed : seeds(10)) {
+        SCOPED_TRACE(reproductionHint(seed));
+        AnalyzedCluster analysis(convergedCluster(10, seed));
+        analysis.run(10s);
+        ASSERT_TRUE(
+            analysis.polled.cluster.apply(sim::Partition{{{1, 2, 3, 4, 5, 6}, {7, 8, 9, 10}}}));
+        ASSERT_TRUE(analysis.waitForFinding(CauseCode::Partition, "cluster", 60s))
+            << analysis.dump();
+        analysis.run(20s);
+        const Finding* split = analysis.find(CauseCode::Partition);
+        ASSERT_NE(split, nullptr) << analysis.dump();
+        EXPECT_EQ(split->text.english(),
+                  "split in two: n-0001, n-0002, n-0003, n-0004 and 2 more | n-0007, n-0008, "
+                  "n-0009 and n-0010");
+    }
+}
+
+TEST(AnalyzerSimulation, ReportsDirectionOfOneWayLink) {
+    for (const std::uint64_t seed : seeds(10)) {
+        SCOPED_TRACE(reproductionHint(seed));
+        AnalyzedCluster analysis(convergedCluster(3 + seed % 8, seed));
+        analysis.run(15s);
+        ASSERT_TRUE(analysis.polled.cluster.apply(sim::Cut{2, 3, /*oneWay=*/true}));
+        ASSERT_TRUE(analysis.waitForFinding(CauseCode::LinkOneWay, "n-0002>n-0003", 30s))
+            << analysis.dump();
+        EXPECT_EQ(analysis.find(CauseCode::LinkOneWay)->text.english(),
+                  "packets of n-0002 do not arrive at n-0003; packets of n-0003 arrive at n-0002");
+    }
+}
+
+TEST(AnalyzerSimulation, ReportsSlowMember) {
+    for (const std::uint64_t seed : seeds(5)) {
+        SCOPED_TRACE(reproductionHint(seed));
+        AnalyzedCluster analysis(convergedCluster(8, seed));
+        analysis.run(10s);
+        ASSERT_TRUE(analysis.polled.cluster.apply(sim::Slow{4, sim::Latency::constant(150ms)}));
+        EXPECT_TRUE(analysis.waitForFinding(CauseCode::SlowLink, "n-0004", 60s)) << analysis.dump();
+    }
+}
+
+TEST(AnalyzerSimulation, ReverseProbeDetectsRestart) {
+    AnalyzedCluster analysis(convergedCluster(6, 3));
+    analysis.run(40s);
+    ASSERT_TRUE(analysis.polled.cluster.apply(sim::Restart{3, false, std::nullopt}));
+    EXPECT_TRUE(analysis.waitForFinding(CauseCode::Restarting, "", 60s)) << analysis.dump();
+}
+
+TEST(AnalyzerSimulation, ReportsMemberWithDifferentTiming) {
+    auto options = convergedCluster(6, 2);
+    options.nodeOverrides[5] = sim::ClusterOptions::defaultNodeOptions(swim::Timing::Wan);
+    AnalyzedCluster analysis(std::move(options));
+    EXPECT_TRUE(analysis.waitForFinding(CauseCode::SettingDiffers, "", 120s)) << analysis.dump();
+    EXPECT_NE(analysis.find(CauseCode::SettingDiffers)->text.english().find("n-0005"),
+              std::string::npos)
+        << analysis.dump();
+}
+
+TEST(AnalyzerSimulation, FindsDeadNodesAmongThousandMembers) {
+    auto options = convergedCluster(1000, 7);
+    AnalyzedCluster analysis(std::move(options), 20s);
+    analysis.run(30s);
+    EXPECT_TRUE(analysis.history.empty()) << analysis.dump();
+    EXPECT_EQ(analysis.status().matrix.observers().size(), 1000u);
+    EXPECT_EQ(analysis.status().matrix.members().size(), 1000u);
+    ASSERT_TRUE(analysis.polled.cluster.apply(sim::Kill{500}));
+    ASSERT_TRUE(analysis.polled.cluster.apply(sim::Kill{501}));
+    EXPECT_TRUE(analysis.waitForFinding(CauseCode::Dead, "n-0500", 120s)) << analysis.dump();
+    EXPECT_TRUE(analysis.waitForFinding(CauseCode::Dead, "n-0501", 120s)) << analysis.dump();
+    EXPECT_EQ(analysis.find(CauseCode::Partition), nullptr) << analysis.dump();
+}
+
+}  // namespace
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,1677 @@
+// What an operator is told in situations that clusters really get into.
+#include "engine/diagnosis/analyzer.h"
+
+#include <map>
+
+#include <gtest/gtest.h>
+
+#include "engine/apps/serf/serf_state_codec.h"
+#include "engine/swim/membership/transition.h"
+#include "tests/support/analyzer_fixture.h"
+
+namespace swimscope::diagnosis {
+namespace {
+
+using namespace std::chrono_literals;
+using test::AnalyzerFixture;
+using test::memberNames;
+using test::ViewBuilder;
+
+const std::vector<std::string> kLeft = {"db-1", "db-2", "db-3", "db-4"};
+const std::vector<std::string> kRight = {"web-1", "web-2", "web-3"};
+
+/// Four and three that lost each other; `change` is how one side holds the other.
+void partition(AnalyzerFixture& scenario,
+               const std::function<void(ViewBuilder&, const std::string&)>& change) {
+    for (const auto* side : {&kLeft, &kRight}) {
+        const auto& peers = side == &kLeft ? kRight : kLeft;
+        scenario.pollRound(*side, [&](ViewBuilder& view) {
+            for (const std::string& other : peers) {
+                change(view, other);
+            }
+        });
+    }
+}
+
+TEST(Analyzer, ReportsHealthyCluster) {
+    AnalyzerFixture scenario;
+    scenario.pollRound(memberNames("a", 7));
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+    EXPECT_EQ(scenario.status().counts.alive, 7u);
+    EXPECT_TRUE(scenario.status().headline.healthy);
+    EXPECT_EQ(scenario.status().headline.text.english(), "All 7 members answer and agree.");
+}
+
+TEST(Analyzer, StableMemberBecomesSuspectImmediately) {
+    AnalyzerFixture scenario;
+    const auto verdictWhen = [&scenario](poller::ReportedState state) {
+        scenario.wait(5s).pollRound({"a"}, [state](ViewBuilder& view) { view.row("b", state, 1); });
+        return scenario.status().find("b")->verdict();
+    };
+    for (int i = 0; i < 5; ++i) {
+        EXPECT_EQ(verdictWhen(poller::ReportedState::Alive), Verdict::Alive);
+    }
+    EXPECT_EQ(verdictWhen(poller::ReportedState::Suspect), Verdict::Suspect);
+    EXPECT_GT(scenario.status().find("b")->since(), scenario.now() - 1s);
+    EXPECT_EQ(verdictWhen(poller::ReportedState::Alive), Verdict::Alive);
+}
+
+TEST(Analyzer, UpdatesSingleMemberInLargeStableCluster) {
+    AnalyzerFixture scenario;
+    scenario.analyzer().setLocalName("us");
+    const auto listAll = [](ViewBuilder& view) {
+        for (const std::string& name : memberNames("m", 200)) {
+            view.alive(name);
+        }
+    };
+    const auto wait = [&] { scenario.wait(5s).pollRound({"us"}, listAll); };
+    for (int i = 0; i < 3; ++i) {
+        wait();
+        scenario.status();
+    }
+    const MemberStatus stable = scenario.status().members[7];
+    wait();
+    EXPECT_EQ(scenario.status().members[7], stable);
+
+    scenario.feed(test::suspectGossip("m-20", "m-50", "m-20"));
+    EXPECT_EQ(scenario.status().find("m-50")->suspectedBy(), std::vector<std::string>{"m-20"});
+    scenario.feed(poller::PingCompleted{"m-60", test::addressForName("m-60"), 1ms, {}});
+    EXPECT_TRUE(scenario.status().find("m-60")->lastResponse());
+    scenario.wait(5s).pollRound({"us"}, [&](ViewBuilder& view) {
+        listAll(view);
+        view.row("m-70", poller::ReportedState::Suspect, 1).alive("new");
+    });
+    EXPECT_EQ(scenario.status().find("m-70")->verdict(), Verdict::Suspect);
+    EXPECT_EQ(scenario.status().find("new")->verdict(), Verdict::Alive);
+    EXPECT_TRUE(scenario.status().find("new")->joinedAt());
+    EXPECT_EQ(scenario.status().find("m-60")->verdict(), Verdict::Alive);
+    wait();
+    EXPECT_EQ(scenario.status().find("m-70")->verdict(), Verdict::Alive);
+}
+
+TEST(Analyzer, DeadSwimscopeNodeIsCountedButNotReported) {
+    AnalyzerFixture scenario;
+    scenario.pollRound(memberNames("a", 3), [](ViewBuilder& view) {
+        view.dead("watcher").tags({{"swimscope", "1"}});
+    });
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+    EXPECT_TRUE(scenario.status().headline.healthy);
+    EXPECT_EQ(scenario.status().counts.dead, 1u);
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "All 3 members answer and agree. watcher, a Swimscope, ended without leaving.");
+}
+
+TEST(Analyzer, ReportsDeathAtMaximumIncarnation) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 4);
+    scenario.pollRound(all);
+    scenario.wait(5s).pollRound(
+        all, [](ViewBuilder& view) { view.row("a-04", poller::ReportedState::Dead, 0xffffffff); });
+    const bool reported = scenario.dump().find("no refutation is possible") != std::string::npos;
+    EXPECT_TRUE(reported) << scenario.dump();
+}
+
+TEST(Analyzer, RespondingNodeIsNeverDead) {
+    AnalyzerFixture scenario;
+    const auto reportAs = [](poller::ReportedState state) {
+        return [state](ViewBuilder& view, const std::string& other) { view.row(other, state, 1); };
+    };
+    const auto reap = [](ViewBuilder&, const std::string&) {};
+    const std::vector<std::function<void(ViewBuilder&, const std::string&)>> stages = {
+        reportAs(poller::ReportedState::Suspect), reportAs(poller::ReportedState::Dead), reap};
+    for (const auto& stage : stages) {
+        partition(scenario.wait(5s), stage);
+        EXPECT_EQ(scenario.status().counts.dead, 0u);
+        EXPECT_EQ(scenario.status().counts.all(), 7u);
+        ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+        EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Partition);
+        EXPECT_EQ(scenario.status().partitions.size(), 2u);
+        EXPECT_EQ(scenario.status().headline.text.english(),
+                  "split in two: db-1, db-2, db-3 and db-4 | web-1, web-2 and web-3");
+    }
+}
+
+TEST(Analyzer, ReapedMemberStaysDead) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 4);
+    scenario.pollRound(all);
+    const std::vector<std::string> rest = memberNames("a", 3);
+    for (int i = 0; i < 20; ++i) {
+        scenario.wait(5s)
+            .feedNoResponse("a-04", poller::FetchError::Refused)
+            .pollRound(rest, [&](ViewBuilder& view) { i < 8 ? view.dead("a-04") : view; });
+        ASSERT_EQ(scenario.findings().size(), 1u) << i << "\n" << scenario.dump();
+        // At first it may be a restart.
+        EXPECT_EQ(scenario.findings()[0].cause, i < 3 ? CauseCode::Restarting : CauseCode::Dead)
+            << i;
+        EXPECT_EQ(scenario.status().counts.dead, 1u) << i;
+    }
+    EXPECT_TRUE(scenario.status().find("a-04")->reapedSince());
+}
+
+base::Bytes serfState(const std::vector<std::string>& known) {
+    apps::SerfPushPull state;
+    for (const std::string& name : known) {
+        state.statusLTimes[name] = 3;
+    }
+    return apps::encode(state);
+}
+
+TEST(Analyzer, SerfListAddsReapedMember) {
+    AnalyzerFixture scenario;
+    scenario.pollAll({"n1", "n2"}, [](ViewBuilder& view) {
+        view.state(serfState({"n1", "n2", "n3"}));
+    });
+    ASSERT_NE(scenario.status().find("n3"), nullptr);
+    EXPECT_EQ(scenario.status().find("n3")->verdict(), Verdict::Dead);
+    EXPECT_EQ(scenario.status().find("n3")->serfStatus(), "failed");
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
+}
+
+TEST(Analyzer, NodesKnownOnlyToSerfAreDeadNotPartitioned) {
+    AnalyzerFixture scenario;
+    scenario.pollRound({"n1", "n2"}, [](ViewBuilder& view) {
+        view.state(serfState({"n1", "n2", "n3", "n4", "n5"}));
+    });
+    EXPECT_EQ(scenario.count(CauseCode::Partition), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 3u) << scenario.dump();
+    EXPECT_EQ(scenario.status().headline.text.english(), "3 members are dead: n3, n4 and n5");
+}
+
+TEST(Analyzer, DropsUnidentifiedViewOnceAddressIsIdentified) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 3);
+    const std::string address = "10.9.9.9:7946";
+    scenario.pollRound(all).status();
+    scenario.feedView(
+        ViewBuilder("").polledAddress(address).alive("a-01").alive("a-02").alive("a-03"));
+    EXPECT_TRUE(scenario.status().matrix.findObserver(address));
+    scenario.wait(1s).feedView(
+        ViewBuilder("a-03").polledAddress(address).alive("a-01").alive("a-02").alive("a-03"));
+    EXPECT_FALSE(scenario.status().matrix.findObserver(address));
+    EXPECT_EQ(scenario.status().matrix.observers().size(), 3u);
+}
+
+TEST(Analyzer, ReportsConflictWithLocalName) {
+    AnalyzerFixture scenario;
+    scenario.analyzer().setLocalName("twin");
+    scenario.pollRound({"a", "twin"});
+    scenario.analyzer().handle(scenario.now(),
+                               swim::Event(swim::NameTaken{test::addressForName("twin")}));
+    EXPECT_EQ(scenario.count(CauseCode::DuplicateName), 0u)
+        << "it may be the one that we were before";
+    scenario.analyzer().handle(scenario.now(), swim::Event(swim::ProbeAnswered{
+                                                   "twin", swim::ProbeKind::Application, {}, {}}));
+    EXPECT_EQ(scenario.text(CauseCode::DuplicateName), "the name twin is taken by " +
+                                                           test::addressForName("twin").toString() +
+                                                           ", so nobody lists us");
+    scenario.analyzer().handle(scenario.now(), swim::Event(swim::NameTaken{}));
+    EXPECT_EQ(scenario.status().counts.all(), 2u);
+}
+
+TEST(Analyzer, ListsUndecodedApplicationState) {
+    AnalyzerFixture scenario;
+    scenario.pollAll({"n1", "n2"}, [](ViewBuilder& view) {
+        view.state(view.build()->observer == "n1" ? base::toBytes("hello") : base::Bytes());
+    });
+    EXPECT_EQ(scenario.status().find("n1")->undecodedParts(),
+              (std::vector<apps::UndecodedPart>{{"", 5}}));
+    EXPECT_TRUE(scenario.status().find("n2")->undecodedParts().empty());
+}
+
+TEST(Analyzer, SeparateClustersWithDeadNodeAreNotAPartition) {
+    AnalyzerFixture scenario;
+    scenario.pollRound({"a1", "a2", "a3"}, [](ViewBuilder& view) {
+        view.state(serfState({"a1", "a2", "a3", "a4"}));
+    });
+    scenario.pollRound({"b1", "b2"}, [](ViewBuilder& view) {
+        view.state(serfState({"b1", "b2"}));
+    });
+    EXPECT_EQ(scenario.text(CauseCode::Partition),
+              "these are 2 clusters that know nothing of each other");
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
+}
+
+TEST(Analyzer, UnpolledNodeAcrossPartitionIsNotDead) {
+    AnalyzerFixture scenario;
+    scenario.pollAll(kLeft, [](ViewBuilder& view) { view.dead("web-1").dead("web-2"); });
+    scenario.feedView(ViewBuilder("web-1")
+                          .alive("web-1")
+                          .alive("web-2")
+                          .dead("db-1")
+                          .dead("db-2")
+                          .dead("db-3")
+                          .dead("db-4"));
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 0u) << scenario.dump();
+    EXPECT_GE(scenario.count(CauseCode::Partition) + scenario.count(CauseCode::Isolated), 1u)
+        << scenario.dump();
+}
+
+TEST(Analyzer, UnlistedLocalNodeDoesNotHideDeadNodes) {
+    AnalyzerFixture scenario;
+    scenario.analyzer().setLocalName("us");
+    const std::vector<std::string> here = {"n1", "n2", "n3"};
+    scenario.pollRound(here, [](ViewBuilder& view) {
+        view.state(serfState({"n1", "n2", "n3", "n4", "n5"}));
+    });
+    scenario.feedView(ViewBuilder("us").alive("us"));
+    EXPECT_EQ(scenario.findings().size(), 2u) << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 2u) << scenario.dump();
+    EXPECT_EQ(scenario.status().headline.nodes, (std::vector<std::string>{"n4", "n5"}));
+}
+
+TEST(Analyzer, NewMemberIsAliveBeforeAllPeersListIt) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 8);
+    scenario.pollRound(all);
+    scenario.status();
+    scenario.wait(5s).pollRound(all, [](ViewBuilder& view) {
+        if (view.build()->observer == "a-01") {
+            view.alive("new");
+        }
+    });
+    EXPECT_EQ(scenario.status().find("new")->verdict(), Verdict::Alive);
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(Analyzer, BlamesSuspecterRatherThanItsTargets) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 43);
+    scenario.pollRound(all);
+    scenario.wait(5s).pollRound(all, [&](ViewBuilder& view) {
+        if (view.build()->observer == "a-01") {
+            for (std::size_t i = 1; i < all.size(); ++i) {
+                view.suspect(all[i]);
+            }
+        }
+    });
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].cause, CauseCode::FalseSuspicions);
+    EXPECT_EQ(scenario.findings()[0].nodes[0], "a-01");
+    EXPECT_EQ(scenario.status().counts.alive, 43u);
+}
+
+TEST(Analyzer, NoResponsesMeanConnectionLostNotDeadNodes) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 5);
+    scenario.pollRound(all);
+    scenario.wait(5s);
+    for (int i = 0; i < 2; ++i) {
+        for (const std::string& member : all) {
+            scenario.feedNoResponse(member, poller::FetchError::TimedOut);
+        }
+    }
+    EXPECT_EQ(scenario.status().counts.unknown, 5u);
+    EXPECT_TRUE(scenario.status().connectionLostSince);
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].cause, CauseCode::ConnectionLost);
+    scenario.wait(5s).pollRound(all);
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+    EXPECT_EQ(scenario.status().counts.alive, 5u);
+    EXPECT_EQ(scenario.status().resolvedFindings.size(), 1u);
+}
+
+TEST(Analyzer, IgnoresNodeOnThisHostDuringNetworkOutage) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 5);
+    scenario.analyzer().addLocalAddresses({test::addressForName("a-01").ip});
+    scenario.pollRound(all);
+    EXPECT_EQ(scenario.status().counts.alive, 5u);
+    for (int i = 0; i < 4; ++i) {
+        scenario.wait(5s);
+        for (const std::string& member : all) {
+            if (member != "a-01") {
+                scenario.feedNoResponse(member, poller::FetchError::TimedOut);
+            }
+        }
+        scenario.pollRound({"a-01"}, [&](ViewBuilder& view) {
+            for (std::size_t other = 1; other < all.size(); ++other) {
+                view.dead(all[other]);
+            }
+        });
+        scenario.status();
+    }
+    EXPECT_TRUE(scenario.status().connectionLostSince);
+    EXPECT_EQ(scenario.status().counts.dead, 0u);
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].cause, CauseCode::ConnectionLost);
+    scenario.wait(5s).pollRound(all);
+    EXPECT_EQ(scenario.status().counts.alive, 5u);
+}
+
+TEST(Analyzer, KeyChangeIsNotConnectionLoss) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 3);
+    scenario.pollRound(all);
+    for (int i = 0; i < 3; ++i) {
+        scenario.wait(5s);
+        for (const std::string& member : all) {
+            scenario.feedNoResponse(member, poller::FetchError::KeyMismatch);
+        }
+    }
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].cause, CauseCode::WrongKey);
+    scenario.wait(5s).pollRound(all);
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(Analyzer, BlamesOnlyLocalFirewall) {
+    AnalyzerFixture scenario;
+    scenario.feedNoResponse("10.0.0.1:7946", poller::FetchError::Forbidden);
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].cause, CauseCode::LocalFirewall);
+}
+
+TEST(Analyzer, DetectsLocalFirewallFromRejectedPing) {
+    AnalyzerFixture scenario;
+    scenario.pollAll({"a", "b"}, [](ViewBuilder& view) { view.alive("c"); });
+    scenario.feedNoResponse("c", poller::FetchError::TimedOut);
+    poller::PingCompleted pinged;
+    pinged.node = "c";
+    pinged.failure = io::Failure::Forbidden;
+    scenario.feed(pinged);
+    EXPECT_EQ(scenario.count(CauseCode::LocalFirewall), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(Analyzer, IgnoresFailuresAtOldSeedAddress) {
+    const std::vector<std::string> all{"a", "b", "c"};
+    AnalyzerFixture scenario;
+    scenario.pollRound(all);
+    scenario.wait(5s).feedNoResponse("c", poller::FetchError::Refused);
+    scenario.pollRound({"a", "b"}, [](ViewBuilder& view) { view.left("c"); });
+    for (int i = 0; i < 20; ++i) {
+        scenario.wait(3s).feed(poller::FetchFailed{test::addressForName("c"), "c",
+                                                   base::verbatim("refused"),
+                                                   poller::FetchError::Refused});
+        scenario.pollRound(all, [](ViewBuilder& view) {
+            view.alive("c", 3).address("10.9.9.9:7946");
+            if (view.build()->observer == "c") {
+                view.polledAddress("10.9.9.9:7946");
+            }
+        });
+        EXPECT_EQ(scenario.count(CauseCode::CrashLoop), 0u) << scenario.dump();
+        EXPECT_EQ(scenario.status().find("c")->verdict(), Verdict::Alive);
+    }
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+/// It was restarted before, and that is no news any more.
+TEST(Analyzer, FailureAfterEarlierRestartIsReportedAsDead) {
+    const std::vector<std::string> all = memberNames("k", 5);
+    const std::vector<std::string> item{all.front()};
+    AnalyzerFixture scenario;
+    for (int i = 0; i < 4; ++i) {
+        scenario.wait(5s).pollRound(all);
+    }
+    scenario.wait(2s).feedNoResponse("k-02", poller::FetchError::Refused).status();
+    for (int i = 0; i < 8; ++i) {
+        scenario.wait(5s).pollRound(all).status();
+    }
+    for (int i = 0; i < 8; ++i) {
+        scenario.wait(5s);
+        for (std::size_t dead = 1; dead < all.size(); ++dead) {
+            scenario.feedNoResponse(all[dead], poller::FetchError::Refused);
+        }
+        scenario.pollRound(item, [&](ViewBuilder& view) {
+            for (std::size_t dead = 1; dead < all.size(); ++dead) {
+                view.dead(all[dead]);
+            }
+        });
+        EXPECT_EQ(scenario.count(CauseCode::Restarting), 0u) << scenario.dump();
+        EXPECT_GT(scenario.count(CauseCode::Dead), 0u) << scenario.dump();
+    }
+}
+
+/// Everybody is silent at the same time, again and again.
+TEST(Analyzer, FlappingLocalNetworkBlamesNoNode) {
+    const std::vector<std::string> all = memberNames("db", 3);
+    const auto isUp = [](int second) { return second < 0 || second > 80 || second / 4 % 2 == 0; };
+    AnalyzerFixture scenario;
+    for (int second = 0; second < 100; ++second) {
+        scenario.wait(1s);
+        for (const std::string& name : all) {
+            poller::PingCompleted ping{name, test::addressForName(name), {}, {}};
+            if (!isUp(second - 2)) {
+                scenario.feed(ping);
+            }
+            if (isUp(second)) {
+                ping.rtt = 1ms;
+                scenario.feed(ping);
+            } else if (second % 5 == 0) {
+                scenario.feedNoResponse(name, poller::FetchError::Unreachable);
+            }
+        }
+        if (isUp(second) && second % 5 == 0) {
+            scenario.pollRound(all);
+        }
+        scenario.status();
+    }
+    for (const diagnosis::Finding& finding : scenario.findings()) {
+        EXPECT_STREQ(diagnosis::causeName(finding.cause), "we-are-cut-off") << scenario.dump();
+    }
+    for (const std::string& name : all) {
+        EXPECT_TRUE(scenario.status().find(name)->history()->absences.empty()) << name;
+        EXPECT_EQ(scenario.status().find(name)->loss(), 0) << name;
+    }
+}
+
+TEST(Analyzer, RepeatedDowntimeIsNotPacketLoss) {
+    AnalyzerFixture scenario;
+    const auto pings = [&scenario](int count, bool answered) {
+        for (int i = 0; i < count; ++i) {
+            poller::PingCompleted ping{"c", test::addressForName("c"), {}, {}};
+            if (answered) {
+                ping.rtt = 1ms;
+            }
+            scenario.feed(ping);
+        }
+    };
+    scenario.pollRound({"a", "b", "c"});
+    pings(12, /*answered=*/true);
+    pings(15, /*answered=*/false);
+    pings(12, /*answered=*/true);
+    pings(15, /*answered=*/false);
+    pings(3, /*answered=*/true);
+    scenario.pollRound({"a", "b", "c"});
+    EXPECT_EQ(scenario.count(CauseCode::PacketLoss), 0u) << scenario.dump();
+    EXPECT_TRUE(scenario.status().headline.healthy);
+}
+
+/// We had joined under a name that somebody else has, and gave up at once.
+TEST(Analyzer, NameConflictDoesNotAffectExistingNode) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 3);
+    scenario.pollRound(all);
+    scenario.analyzer().setLocalName("a-01");
+    ViewBuilder local("a-01");
+    scenario.feedView(local.polledAddress("10.9.9.9:7946")
+                          .alive("a-01", 1)
+                          .address("10.9.9.9:7946")
+                          .meta("ours"));
+    scenario.analyzer().handleLocalLeave("10.9.9.9:7946");
+    for (int i = 0; i < 4; ++i) {
+        EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+        EXPECT_EQ(scenario.status().counts.alive, 3u);
+        scenario.wait(5s).pollRound(all);
+    }
+}
+
+TEST(Analyzer, AdvisesJoinOnlyIfRefutationIsPossible) {
+    const auto advice = [](std::uint32_t incarnation) {
+        AnalyzerFixture scenario;
+        for (int i = 0; i < 12; ++i) {
+            scenario.wait(5s).feedView(
+                ViewBuilder("y").alive("a").dead("x", incarnation).alive("y"));
+            scenario.pollRound({"a", "x"}, [](ViewBuilder& view) { view.alive("y"); });
+        }
+        const diagnosis::Finding* finding = scenario.find(CauseCode::StaleIncarnation);
+        return finding ? finding->advice.english() : scenario.dump();
+    };
+    EXPECT_EQ(advice(100), "Let x join y: it then hears of its death and refutes it.");
+    EXPECT_EQ(advice(swim::kMaxIncarnation).find("No refutation is possible"), 0u);
+}
+
+TEST(Analyzer, UdpBlockedKeepsStartTimeAfterFailedFetch) {
+    AnalyzerFixture scenario;
+    const auto losePings = [&scenario](int count) {
+        for (int i = 0; i < count; ++i) {
+            scenario.wait(1s).feed(poller::PingCompleted{"c", test::addressForName("c"), {}, {}});
+        }
+    };
+    scenario.pollRound({"a", "b", "c"});
+    losePings(8);
+    scenario.pollRound({"a", "b", "c"});
+    losePings(8);
+    scenario.feedNoResponse("c", poller::FetchError::TimedOut);
+    scenario.pollRound({"a", "b", "c"});
+    EXPECT_EQ(scenario.count(CauseCode::UdpBlocked), 1u) << scenario.dump();
+    EXPECT_NE(scenario.find(CauseCode::UdpBlocked)->since, base::Instant{});
+}
+
+/// Our node is a member beside a, b and c; each round it probes them all, and `probe` says how that
+/// of c went.
+class JoinedScenario : public AnalyzerFixture {
+public:
+    JoinedScenario() {
+        pollRound({"a", "b", "c"});
+        analyzer().setLocalName("us");
+    }
+    void rounds(int count, const swim::Event& probe) {
+        const auto withLocalNode = [](ViewBuilder& view) { view.alive("us"); };
+        for (int i = 0; i < count; ++i) {
+            wait(5s).pollRound({"a", "b", "c"}, withLocalNode);
+            feedView(ViewBuilder("us").alive("a").alive("b").alive("c").alive("us"));
+            feed(makeAck("a")).feed(makeAck("b")).feed(probe);
+            if (const auto* ack = std::get_if<swim::ProbeAnswered>(&probe);
+                ack != nullptr && ack->kind == swim::ProbeKind::Stream) {
+                feed(swim::UdpBlocked{ack->node});
+            }
+        }
+    }
+    static swim::Event makeAck(const std::string& node) {
+        return swim::ProbeAnswered{node, swim::ProbeKind::Direct, 1ms, {}};
+    }
+    static swim::Event makeAck(const std::string& node, swim::ProbeKind kind) {
+        return swim::ProbeAnswered{node, kind, std::nullopt, {}};
+    }
+    std::optional<double> loss() { return status().find("c")->loss(); }
+};
+
+TEST(Analyzer, LocalProbesDetectBlockedUdp) {
+    JoinedScenario scenario;
+    scenario.rounds(40, JoinedScenario::makeAck("c"));
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+    EXPECT_EQ(scenario.loss(), 0.0);
+    scenario.rounds(8, JoinedScenario::makeAck("c", swim::ProbeKind::Stream));
+    EXPECT_EQ(scenario.text(CauseCode::UdpBlocked),
+              "c answers over TCP, but no ping reaches it: UDP is blocked");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.loss(), 1.0);
+    scenario.rounds(8, JoinedScenario::makeAck("c"));
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+    EXPECT_EQ(scenario.loss(), 0.0);
+}
+
+TEST(Analyzer, RestoredLocalUdpDoesNotBlameUnpingedNodes) {
+    AnalyzerFixture scenario;
+    const auto ping = [&scenario](const std::string& node, std::optional<base::Duration> rtt) {
+        scenario.wait(1s).feed(poller::PingCompleted{node, test::addressForName(node), rtt, {}});
+    };
+    const std::vector<std::string> all{"a", "b", "c"};
+    for (int i = 0; i < 12; ++i) {
+        for (const std::string& node : all) {
+            ping(node, i < 2 ? std::optional<base::Duration>(1ms) : std::nullopt);
+        }
+        scenario.pollRound(all);
+    }
+    ASSERT_EQ(scenario.count(CauseCode::UdpBlocked), 1u) << scenario.dump();
+    for (const std::string& node : all) {
+        ping(node, 1ms);
+        scenario.pollRound(all);
+        EXPECT_EQ(scenario.dump().find("no ping reaches it"), std::string::npos) << scenario.dump();
+    }
+}
+
+TEST(Analyzer, AdvisesCheckingProcessesThatNowRefuse) {
+    const auto advice = [](bool readBefore, poller::FetchError failure) {
+        AnalyzerFixture scenario;
+        const auto peers = [](ViewBuilder& view) { view.alive("c").alive("d"); };
+        readBefore ? scenario.pollRound({"a", "b", "c", "d"})
+                   : scenario.pollRound({"a", "b"}, peers);
+        scenario.status();
+        for (int i = 0; i < 4; ++i) {
+            scenario.wait(5s).feedNoResponse("c", failure).feedNoResponse("d", failure);
+            scenario.pollRound({"a", "b"}, peers);
+        }
+        const Finding* unreachable = scenario.find(CauseCode::Unreachable);
+        return unreachable ? unreachable->advice.english() : scenario.dump();
+    };
+    using poller::FetchError;
+    EXPECT_TRUE(advice(true, FetchError::Refused).starts_with("Where 2 of them answered before"));
+    EXPECT_TRUE(advice(false, FetchError::Refused).starts_with("What they say is not known"));
+    EXPECT_TRUE(advice(true, FetchError::TimedOut).starts_with("What they say is not known"));
+}
+
+TEST(Analyzer, AdvisesRestartForRefusingNodeThatIsStillListed) {
+    AnalyzerFixture scenario;
+    for (int i = 0; i < 30; ++i) {
+        scenario.wait(5s).feedNoResponse("c", poller::FetchError::Refused);
+        scenario.pollRound(
+            {"a", "b"}, [](ViewBuilder& view) { view.row("c", poller::ReportedState::Dead, 1); });
+        scenario.status();
+    }
+    scenario.wait(1s).pollRound({"a"}, [](ViewBuilder& view) {
+        view.alive("b").row("c", poller::ReportedState::Alive, 2);
+    });
+    const Finding* dead = scenario.find(CauseCode::Dead);
+    ASSERT_TRUE(dead) << scenario.dump();
+    EXPECT_TRUE(dead->advice.english().starts_with("Start c again, unless it is coming back"));
+}
+
+TEST(Analyzer, IndirectAckRulesOutBlockedUdp) {
+    JoinedScenario scenario;
+    scenario.rounds(20, JoinedScenario::makeAck("c", swim::ProbeKind::Indirect));
+    EXPECT_EQ(scenario.count(CauseCode::UdpBlocked), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.loss(), 1.0);
+}
+
+/// What a tap has found goes on being measured once we have joined.
+TEST(Analyzer, PacketLossKeepsUpdatingAfterJoin) {
+    JoinedScenario scenario;
+    for (int i = 0; i < 64; ++i) {
+        const auto rtt = i % 3 == 0 ? std::nullopt : std::optional<base::Duration>(1ms);
+        scenario.wait(1s).feed(poller::PingCompleted{"c", test::addressForName("c"), rtt, {}});
+    }
+    scenario.rounds(1, JoinedScenario::makeAck("c"));
+    EXPECT_EQ(scenario.count(CauseCode::PacketLoss), 1u) << scenario.dump();
+    scenario.rounds(64, JoinedScenario::makeAck("c"));
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+    EXPECT_EQ(scenario.loss(), 0.0);
+}
+
+TEST(Analyzer, PacketLossExpiresWithoutPings) {
+    AnalyzerFixture scenario;
+    const auto pings = [&scenario](std::optional<base::Duration> rtt) {
+        for (int i = 0; i < 40; ++i) {
+            scenario.wait(1s).feed(poller::PingCompleted{"c", test::addressForName("c"), rtt, {}});
+            scenario.pollRound({"a", "b", "c"});
+        }
+    };
+    const auto pollWithoutPings = [&scenario] {
+        for (int i = 0; i < 130; ++i) {
+            scenario.wait(5s).pollRound({"a", "b", "c"});
+        }
+    };
+    pings(1ms);
+    EXPECT_EQ(scenario.status().find("c")->loss(), 0.0);
+    pollWithoutPings();
+    EXPECT_FALSE(scenario.status().find("c")->loss());
+    pings(std::nullopt);
+    EXPECT_EQ(scenario.count(CauseCode::UdpBlocked), 1u) << scenario.dump();
+    pollWithoutPings();
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+/// The links of a member are shown while its tables come, however many of its pings are lost.
+TEST(Analyzer, LostPingsAreNotDowntime) {
+    AnalyzerFixture scenario;
+    for (int i = 0; i < 10; ++i) {
+        for (int ping = 0; ping < 5; ++ping) {
+            scenario.wait(1s).feed(poller::PingCompleted{"c", test::addressForName("c"), {}, {}});
+        }
+        scenario.pollRound({"a", "b", "c"});
+    }
+    EXPECT_EQ(scenario.count(CauseCode::UdpBlocked), 1u) << scenario.dump();
+    EXPECT_FALSE(scenario.status().find("c")->linksValidFrom());
+}
+
+/// Whoever joins knows nobody for a moment.
+TEST(Analyzer, EmptyLocalViewDisputesNoMember) {
+    AnalyzerFixture scenario;
+    scenario.pollRound({"a"});
+    scenario.analyzer().setLocalName("us");
+    for (int i = 0; i < 5; ++i) {
+        scenario.wait(10s).pollRound({"a"});
+        scenario.feedView(ViewBuilder("us").alive("us"));
+        EXPECT_EQ(scenario.status().counts.disputed, 0u) << scenario.dump();
+        EXPECT_EQ(scenario.status().find("a")->history()->disputes.size(), 0u);
+        EXPECT_FALSE(scenario.status().find("a")->history()->disputedSince);
+        scenario.feedView(ViewBuilder("us").alive("us").alive("a"));
+    }
+}
+
+/// A process that is let go on answers what waited for it, a ping by stream first.
+TEST(Analyzer, SingleTcpAckAfterHangIsNotStalledGossip) {
+    AnalyzerFixture scenario;
+    scenario.pollRound({"a", "b", "c"});
+    const auto ackByStream = [] {
+        poller::PingCompleted ping{"c", test::addressForName("c"), 1ms, {}};
+        ping.viaTcp = true;
+        return ping;
+    };
+    const auto rounds = [&scenario](int count) {
+        for (int i = 0; i < count; ++i) {
+            scenario.wait(5s).pollRound({"a", "b"}, [](ViewBuilder& view) { view.alive("c"); });
+            scenario.feedNoResponse("c", poller::FetchError::Unresponsive);
+        }
+    };
+    rounds(4);
+    EXPECT_EQ(scenario.count(CauseCode::Hung), 1u) << scenario.dump();
+    scenario.feed(ackByStream());
+    EXPECT_EQ(scenario.count(CauseCode::GossipStalled), 0u) << scenario.dump();
+    rounds(1);
+    scenario.feed(ackByStream());
+    EXPECT_EQ(scenario.count(CauseCode::GossipStalled), 1u) << scenario.dump();
+}
+
+TEST(Analyzer, NodeAcceptingConnectionsIsHungNotDead) {
+    AnalyzerFixture scenario;
+    scenario.pollRound({"a", "b", "c"});
+    for (int i = 0; i < 3; ++i) {
+        scenario.wait(5s)
+            .feedNoResponse("c", poller::FetchError::Unresponsive)
+            .pollRound({"a", "b"}, [](ViewBuilder& view) { view.dead("c"); });
+    }
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Hung);
+}
+
+TEST(Analyzer, UnreachableNodeIsNotHealthy) {
+    AnalyzerFixture scenario;
+    scenario.pollAll({"n1", "n2"}, [](ViewBuilder& view) { view.alive("n3"); });
+    scenario.feedNoResponse("n3", poller::FetchError::TimedOut);
+    EXPECT_EQ(scenario.count(CauseCode::Unreachable), 1u) << scenario.dump();
+    EXPECT_FALSE(scenario.status().headline.healthy);
+    EXPECT_TRUE(scenario.status().find("n3")->nodeVerdict().indirect);
+}
+
+TEST(Analyzer, NodeThatAcksOnlyUdpIsNotDead) {
+    for (const auto& [failure, cause] :
+         {std::pair(poller::FetchError::Unresponsive, CauseCode::FdExhaustion),
+          std::pair(poller::FetchError::TimedOut, CauseCode::TcpBlocked)}) {
+        AnalyzerFixture scenario;
+        scenario.pollAll({"n1", "n2"}, [](ViewBuilder& view) { view.alive("n3"); });
+        scenario.feedNoResponse("n3", failure).wait(1ms);
+        scenario.feed(poller::PingCompleted{"n3", test::addressForName("n3"), 1ms, {}});
+        ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+        EXPECT_EQ(scenario.findings()[0].cause, cause);
+        EXPECT_FALSE(scenario.findings()[0].advisesRemoval);
+    }
+}
+
+TEST(Analyzer, ListsUnidentifiedObserverByAddress) {
+    AnalyzerFixture scenario;
+    ViewBuilder view("");
+    view.polledAddress("127.0.0.1:9000").alive("m1").alive("m2");
+    scenario.feedView(view);
+    EXPECT_EQ(scenario.status().matrix.observers(), std::vector<std::string>{"127.0.0.1:9000"});
+    EXPECT_EQ(scenario.status().counts.alive, 2u);
+}
+
+TEST(Analyzer, KeepsResolvedFindingWithEndTime) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 4);
+    scenario.pollRound(all);
+    scenario.wait(5s)
+        .feedNoResponse("a-04", poller::FetchError::Refused)
+        .pollRound(memberNames("a", 3));
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
+    scenario.analyzer().takeChanges();
+    scenario.wait(5s).pollRound(all);
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 0u) << scenario.dump();
+    ASSERT_EQ(scenario.status().resolvedFindings.size(), 1u);
+    EXPECT_TRUE(scenario.status().resolvedFindings[0].until);
+    std::vector<Change::Kind> kinds;
+    for (const Change& change : scenario.analyzer().takeChanges()) {
+        kinds.push_back(change.kind);
+    }
+    EXPECT_NE(std::find(kinds.begin(), kinds.end(), Change::Kind::FindingEnded), kinds.end());
+}
+
+TEST(Analyzer, GracefulLeaveIsNotAFinding) {
+    AnalyzerFixture scenario;
+    scenario.pollRound(memberNames("a", 4));
+    for (int i = 0; i < 30; ++i) {
+        scenario.wait(5s).pollRound(memberNames("a", 3),
+                                    [&](ViewBuilder& view) { i < 10 ? view.left("a-04") : view; });
+        EXPECT_TRUE(scenario.findings().empty()) << i << "\n" << scenario.dump();
+    }
+    EXPECT_EQ(scenario.status().find("a-04"), nullptr);
+}
+
+TEST(Analyzer, LeftVerdictPersistsWithoutObservers) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 3);
+    scenario.pollRound(all);
+    scenario.wait(5s)
+        .feedNoResponse("a-02", poller::FetchError::Refused)
+        .feedNoResponse("a-03", poller::FetchError::Refused);
+    scenario.pollRound({"a-01"}, [](ViewBuilder& view) { view.left("a-02").left("a-03"); });
+    ASSERT_EQ(scenario.status().counts.left, 2u);
+    for (int i = 0; i < 8; ++i) {
+        for (const std::string& gone : all) {
+            scenario.feedNoResponse(gone, poller::FetchError::Refused);
+        }
+        scenario.wait(5s).pollRound({});
+        EXPECT_EQ(scenario.status().counts.left, 2u) << i;
+        EXPECT_EQ(scenario.status().counts.dead, 0u) << i;
+    }
+}
+
+TEST(Analyzer, CrashIsNotReportedAsHarmlessRestart) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 4);
+    scenario.pollRound(all);
+    scenario.wait(5s).feedNoResponse("a-04", poller::FetchError::Refused);
+    scenario.pollRound(memberNames("a", 3), [](ViewBuilder& view) { view.suspect("a-04"); });
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].advice.english().find("Nothing needs to be done"),
+              std::string::npos);
+}
+
+TEST(Analyzer, AdviceDoesNotAssumeSuspectedNodeRuns) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 4);
+    scenario.pollRound(all).wait(1s).feed(test::suspectGossip("a-01", "a-04", "a-01"));
+    const Finding* suspicion = scenario.find(CauseCode::Suspected);
+    ASSERT_NE(suspicion, nullptr) << scenario.dump();
+    EXPECT_EQ(suspicion->advice.english().find("It runs"), std::string::npos);
+}
+
+TEST(Analyzer, TagChangeShowsOldAndNewValue) {
+    AnalyzerFixture scenario;
+    const auto tagged = [](const std::string& version) {
+        return [version](ViewBuilder& view) { view.alive("a-01").tags({{"version", version}}); };
+    };
+    scenario.pollRound(memberNames("a", 2), tagged("1.2"));
+    scenario.status();
+    scenario.analyzer().takeChanges();
+    scenario.wait(5s).pollRound(memberNames("a", 2), tagged("1.3"));
+    scenario.status();
+    const std::vector<Change> changes = scenario.analyzer().takeChanges();
+    ASSERT_EQ(changes.size(), 1u);
+    EXPECT_EQ(changes[0].text.english(), "a-01 changed its tags: version from 1.2 to 1.3");
+}
+
+TEST(Analyzer, RestoresMembersFromEarlierRun) {
+    AnalyzerFixture scenario;
+    const auto now = std::chrono::system_clock::time_point(1000h);
+    scenario.analyzer().syncWallClock(scenario.now(), now);
+    scenario.analyzer().restore(
+        scenario.now(),
+        {{"a-02", test::addressForName("a-02"), Verdict::Alive, now - 2h, now - 1h},
+         {"a-03", test::addressForName("a-03"), Verdict::Alive, now - 2h, now - 1h}});
+    const base::Instant begun = scenario.now();
+    scenario.pollRound(memberNames("a", 2));
+    EXPECT_GE(scenario.status().find("a-02")->since(), begun) << "nobody watched before";
+    EXPECT_TRUE(scenario.status().find("a-02")->sinceIsUpperBound());
+    ASSERT_NE(scenario.status().find("a-03"), nullptr);
+    EXPECT_EQ(scenario.status().find("a-03")->verdict(), Verdict::Dead);
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
+}
+
+TEST(Analyzer, LocalNodeWithoutPeersMarksNoNodeDead) {
+    AnalyzerFixture scenario;
+    const auto now = std::chrono::system_clock::time_point(1000h);
+    scenario.analyzer().syncWallClock(scenario.now(), now);
+    scenario.analyzer().restore(
+        scenario.now(),
+        {{"a-01", test::addressForName("a-01"), Verdict::Alive, now - 2h, now - 1h},
+         {"a-02", test::addressForName("a-02"), Verdict::Alive, now - 2h, now - 1h}});
+    scenario.analyzer().setLocalName("us");
+    for (int i = 0; i < 4; ++i) {
+        scenario.wait(5s).feedView(ViewBuilder("us").alive("us"));
+        scenario.feedNoResponse("a-01", poller::FetchError::KeyMismatch);
+        scenario.feedNoResponse("a-02", poller::FetchError::KeyMismatch);
+        EXPECT_EQ(scenario.status().counts.dead, 0u) << scenario.dump();
+        EXPECT_EQ(scenario.count(CauseCode::Dead), 0u) << scenario.dump();
+    }
+}
+
+TEST(Analyzer, UnpolledNodeIsNotReportedUnresponsive) {
+    AnalyzerFixture scenario;
+    scenario.pollAll({"a-01"}, [](ViewBuilder& view) { view.alive("a-02").alive("a-03"); });
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "1 of 3 members were asked: they answer and agree; the others are not measured.");
+}
+
+TEST(Analyzer, InitialStateHasUnknownOnset) {
+    AnalyzerFixture scenario;
+    const auto rest = memberNames("a", 3);
+    const auto gone = [](ViewBuilder& view) { view.dead("a-04"); };
+    for (int i = 0; i < 12; ++i) {
+        scenario.wait(5s).feedNoResponse("a-04", poller::FetchError::Refused).pollRound(rest, gone);
+        const MemberStatus& found = *scenario.status().find("a-04");
+        ASSERT_EQ(found.verdict(), Verdict::Dead) << i;
+        EXPECT_TRUE(found.sinceIsUpperBound()) << i;
+        EXPECT_EQ(found.since(), scenario.status().find("a-01")->since()) << i;
+        EXPECT_TRUE(scenario.status().find("a-01")->sinceIsUpperBound()) << i;
+        ASSERT_FALSE(scenario.findings().empty()) << i;
+        EXPECT_TRUE(scenario.findings()[0].sinceIsUpperBound) << i;
+        EXPECT_TRUE(scenario.status().headline.sinceIsUpperBound) << i;
+    }
+}
+
+TEST(Analyzer, ObservedChangeHasExactOnset) {
+    AnalyzerFixture scenario;
+    const auto rest = memberNames("a", 3);
+    scenario.pollRound(memberNames("a", 4)).status();
+    scenario.wait(5s);
+    const base::Instant died = scenario.now();
+    for (int i = 0; i < 12; ++i) {
+        scenario.feedNoResponse("a-04", poller::FetchError::Refused)
+            .pollRound(rest, [](ViewBuilder& view) { view.dead("a-04"); });
+        const MemberStatus& dead = *scenario.status().find("a-04");
+        EXPECT_FALSE(dead.sinceIsUpperBound()) << i;
+        EXPECT_LT(dead.since(), died + 1s) << i;
+        EXPECT_FALSE(scenario.status().headline.sinceIsUpperBound) << i;
+        scenario.wait(5s);
+    }
+    scenario.pollRound(memberNames("a", 5));
+    EXPECT_FALSE(scenario.status().find("a-05")->sinceIsUpperBound()) << "it came just now";
+    EXPECT_FALSE(scenario.status().find("a-04")->sinceIsUpperBound())
+        << "it is back since just now";
+}
+
+TEST(Analyzer, ChangeDuringConnectionLossHasUnknownOnset) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 4);
+    scenario.pollRound(all).status();
+    for (int i = 0; i < 10; ++i) {
+        for (const std::string& name : all) {
+            scenario.feedNoResponse(name, poller::FetchError::TimedOut);
+        }
+        scenario.wait(5s).pollRound({});
+        scenario.status();
+    }
+    ASSERT_TRUE(scenario.status().connectionLostSince);
+    scenario.feedNoResponse("a-04", poller::FetchError::Refused)
+        .pollRound(memberNames("a", 3), [](ViewBuilder& v) { v.dead("a-04"); });
+    ASSERT_EQ(scenario.status().find("a-04")->verdict(), Verdict::Dead);
+    EXPECT_TRUE(scenario.status().find("a-04")->sinceIsUpperBound());
+    EXPECT_FALSE(scenario.findings().empty());
+    EXPECT_TRUE(scenario.status().headline.sinceIsUpperBound);
+}
+
+TEST(Analyzer, RestoresOnsetFromEarlierRun) {
+    for (const bool before : {false, true}) {
+        AnalyzerFixture scenario;
+        const std::chrono::system_clock::time_point now(1'700'000'000s);
+        scenario.analyzer().syncWallClock(scenario.now(), now);
+        scenario.analyzer().restore(scenario.now(), {{"a-03", test::addressForName("a-03"),
+                                                      Verdict::Dead, now - 2h, now - 1h, before}});
+        const base::Instant died = scenario.now() - 2h;
+        scenario.pollRound(memberNames("a", 2), [](ViewBuilder& view) { view.dead("a-03"); });
+        EXPECT_EQ(scenario.status().find("a-03")->since(), died);
+        EXPECT_EQ(scenario.status().find("a-03")->sinceIsUpperBound(), before);
+        EXPECT_EQ(scenario.status().headline.since, died);
+        EXPECT_EQ(scenario.status().headline.sinceIsUpperBound, before);
+        EXPECT_EQ(scenario.analyzer().save().back().sinceIsUpperBound, before);
+    }
+}
+
+TEST(Analyzer, RollingRestartIsOneInfoFinding) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 20);
+    scenario.pollRound(all);
+    for (const std::string& down : all) {
+        std::vector<std::string> rest = all;
+        std::erase(rest, down);
+        scenario.wait(5s)
+            .feedNoResponse(down, poller::FetchError::Refused)
+            .pollRound(rest, [&](ViewBuilder& view) { view.suspect(down); });
+        ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+        EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Restarting);
+        EXPECT_EQ(scenario.findings()[0].severity, Severity::Info);
+        scenario.wait(5s).pollRound(all);
+        ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+        EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Restarting);
+    }
+}
+
+TEST(Analyzer, GracefulRollingRestartIsOneInfoFinding) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 6);
+    scenario.pollRound(all);
+    std::map<std::string, std::uint32_t> incarnations;
+    for (const std::string& item : all) {
+        const auto peers = [&](ViewBuilder& view) {
+            for (const std::string& name : all) {
+                view.row(name,
+                         name == item ? poller::ReportedState::Left : poller::ReportedState::Alive,
+                         1 + incarnations[name]);
+            }
+        };
+        std::vector<std::string> rest = all;
+        std::erase(rest, item);
+        scenario.wait(5s).feedNoResponse(item, poller::FetchError::Refused).pollRound(rest, peers);
+        EXPECT_EQ(scenario.status().counts.left, 1u) << item;
+        ++incarnations[item];
+        scenario.wait(5s).pollRound(all, [&](ViewBuilder& view) {
+            for (const std::string& name : all) {
+                view.alive(name, 1 + incarnations[name]);
+            }
+        });
+        ASSERT_EQ(scenario.findings().size(), 1u) << item << "\n" << scenario.dump();
+        EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Restarting);
+        EXPECT_EQ(scenario.findings()[0].severity, Severity::Info);
+    }
+    EXPECT_EQ(scenario.text(CauseCode::Restarting).rfind("6 members were restarted", 0), 0u)
+        << scenario.dump();
+}
+
+/// `away` are silent for `rounds` of five seconds, and held dead by the others.
+void takeDown(AnalyzerFixture& scenario, const std::vector<std::string>& all,
+              const std::vector<std::string>& down, int rounds) {
+    std::vector<std::string> rest = all;
+    std::erase_if(rest, [&](const std::string& item) {
+        return std::find(down.begin(), down.end(), item) != down.end();
+    });
+    for (int i = 0; i < rounds; ++i) {
+        scenario.wait(5s);
+        for (const std::string& item : down) {
+            scenario.feedNoResponse(item, poller::FetchError::Refused);
+        }
+        scenario.pollRound(rest, [&](ViewBuilder& view) {
+            for (const std::string& item : down) {
+                view.dead(item);
+            }
+        });
+        scenario.status();
+    }
+}
+
+TEST(Analyzer, SimultaneousOutageIsNotRollingRestart) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 5);
+    scenario.pollRound(all);
+    takeDown(scenario, all, {"a-03", "a-04"}, 8);
+    scenario.wait(5s).pollRound(all).wait(5s).pollRound(all).status();
+    takeDown(scenario, all, {"a-02"}, 5);
+    ASSERT_FALSE(scenario.findings().empty());
+    EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Dead) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].nodes[0], "a-02");
+}
+
+TEST(Analyzer, DeadNodesSupersedeFlapping) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 5);
+    scenario.pollRound(all);
+    for (std::uint32_t i = 1; i < 12; ++i) {
+        scenario.wait(5s).pollRound(all, [&](ViewBuilder& view) {
+            i % 2 == 1 ? view.suspect("a-05", i) : view.alive("a-05", i);
+        });
+        scenario.status();
+    }
+    ASSERT_EQ(scenario.count(CauseCode::Flapping), 1u) << scenario.dump();
+    takeDown(scenario, all, {"a-02", "a-03", "a-04", "a-05"}, 4);
+    EXPECT_EQ(scenario.status().headline.text.english().rfind("4 members are dead", 0), 0u)
+        << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::Flapping), 0u) << scenario.dump();
+    // What is there now is another process.
+    for (int i = 0; i < 3; ++i) {
+        scenario.wait(5s).pollRound(all, [](ViewBuilder& view) { view.alive("a-05", 20); });
+        EXPECT_EQ(scenario.count(CauseCode::Flapping), 0u) << scenario.dump();
+    }
+}
+
+/// Alertmanager takes a new name with each start.
+TEST(Analyzer, NewNameAtDeadNodesAddressIsSuccessor) {
+    AnalyzerFixture scenario;
+    const auto peers = memberNames("a", 3);
+    const std::string address = "10.9.0.7:9094";
+    const auto round = [&](const std::function<void(ViewBuilder&)>& change) {
+        scenario.wait(5s).pollRound(peers, change);
+    };
+    scenario.feedView(
+        ViewBuilder("z-old").polledAddress(address).alive("z-old").address(address).alive("a-01"));
+    round([&](ViewBuilder& view) { view.alive("z-old").address(address); });
+    scenario.feed(poller::FetchFailed{*base::Endpoint::parse(address), "z-old",
+                                      base::verbatim("refused"), poller::FetchError::Refused});
+    round([&](ViewBuilder& view) { view.dead("z-old").address(address); });
+    round([&](ViewBuilder& view) {
+        view.dead("z-old").address(address).alive("b-new").address(address);
+    });
+    EXPECT_NE(scenario.dump().find("z-old was started anew as b-new"), std::string::npos)
+        << scenario.dump();
+    EXPECT_EQ(scenario.dump().find("b-new was started anew"), std::string::npos) << scenario.dump();
+}
+
+/// One computer looks in now and then, each time under another name.
+TEST(Analyzer, LeftNodeDoesNotCauseDuplicateAddress) {
+    const auto peers = memberNames("a", 3);
+    const std::string address = "10.9.0.9:7946";
+    AnalyzerFixture scenario;
+    std::uint32_t incarnation = 1;
+    for (const char* name : {"alice", "bob", "alice"}) {
+        incarnation += 2;
+        const auto list = [&](bool here) {
+            return [&, here](ViewBuilder& view) {
+                for (const char* item : {"alice", "bob"}) {
+                    const bool isRunning = here && std::string_view(item) == name;
+                    (isRunning ? view.alive(item, incarnation) : view.left(item, incarnation - 1))
+                        .address(address);
+                }
+            };
+        };
+        scenario.wait(5s);
+        ViewBuilder own(name);
+        own.polledAddress(address).alive(name, incarnation).address(address).alive("a-01");
+        scenario.feedView(own).pollRound(peers, list(true));
+        EXPECT_EQ(scenario.count(CauseCode::DuplicateAddress), 0u) << scenario.dump();
+        scenario.wait(5s).pollRound(peers, list(false));
+    }
+}
+
+TEST(Analyzer, ReportsNewHostRejectedUnderDeadNodesName) {
+    AnalyzerFixture scenario;
+    for (int i = 0; i < 3; ++i) {
+        scenario.wait(5s);
+        for (const char* item : {"a", "b", "c"}) {
+            ViewBuilder view(item);
+            view.alive("a").alive("b").alive("c").dead("w").address("10.9.0.5:7946");
+            scenario.feedView(view);
+        }
+        ViewBuilder view("w");
+        view.polledAddress("10.9.0.6:7946")
+            .alive("a")
+            .alive("b")
+            .alive("c")
+            .alive("w")
+            .address("10.9.0.6:7946");
+        scenario.feedView(view);
+    }
+    EXPECT_EQ(scenario.text(CauseCode::DuplicateName),
+              "w runs at 10.9.0.6:7946, and 3 observers refuse it there: they still know its name "
+              "at 10.9.0.5:7946, where it is dead")
+        << scenario.dump();
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(Analyzer, NodeAtKnownAddressIsNotReplacedHost) {
+    AnalyzerFixture scenario;
+    for (int i = 0; i < 3; ++i) {
+        scenario.wait(5s);
+        for (const char* item : {"a", "b", "c"}) {
+            ViewBuilder view(item);
+            view.alive("a").alive("b").alive("c").dead("w").address("10.9.0.5:7946");
+            scenario.feedView(view);
+        }
+        ViewBuilder view("w");
+        view.polledAddress("10.9.0.5:7946")
+            .alive("a")
+            .alive("b")
+            .alive("c")
+            .alive("w")
+            .address("192.168.0.6:7946");
+        scenario.feedView(view);
+    }
+    EXPECT_EQ(scenario.dump().find("refuse it there"), std::string::npos) << scenario.dump();
+}
+
+TEST(Analyzer, RefusesToAcknowledgeALiveNode) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 3);
+    const auto rounds = [&](poller::ReportedState state) {
+        for (int i = 0; i < 6; ++i) {
+            scenario.wait(5s).pollRound(all, [&](ViewBuilder& view) { view.row("x", state, 1); });
+            scenario.status();
+        }
+    };
+    rounds(poller::ReportedState::Alive);
+    EXPECT_FALSE(scenario.analyzer().acknowledge("x", true));
+    EXPECT_FALSE(scenario.analyzer().acknowledge("unknown", true));
+    rounds(poller::ReportedState::Dead);
+    EXPECT_FALSE(scenario.status().find("x")->acknowledged());
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
+}
+
+TEST(Analyzer, FindingIsAcknowledgedOnlyWithAllItsDeadNodes) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 5);
+    for (int i = 0; i < 6; ++i) {
+        scenario.wait(5s).pollRound(all, [](ViewBuilder& view) { view.dead("x", 1).dead("y", 1); });
+        scenario.status();
+    }
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    ASSERT_TRUE(scenario.analyzer().acknowledge("x", true));
+    EXPECT_FALSE(scenario.status().isAcknowledged(scenario.findings()[0]));
+    ASSERT_TRUE(scenario.analyzer().acknowledge("y", true));
+    EXPECT_TRUE(scenario.status().isAcknowledged(scenario.findings()[0]));
+}
+
+TEST(Analyzer, UnacknowledgedFindingTakesTheHeadline) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 5);
+    for (int i = 0; i < 6; ++i) {
+        scenario.wait(5s).feedNoResponse("x", poller::FetchError::Refused);
+        scenario.feedNoResponse("y", poller::FetchError::Refused);
+        scenario.pollRound(all, [](ViewBuilder& view) { view.dead("x", 1).dead("y", 1); });
+        scenario.status();
+    }
+    ASSERT_TRUE(scenario.analyzer().acknowledge("x", true));
+    const Headline headline = scenario.status().headline;
+    EXPECT_EQ(headline.severity, Severity::Critical);
+    EXPECT_EQ(headline.nodes, std::vector<std::string>{"y"});
+    EXPECT_NE(headline.text.english().find("1 more finding"), std::string::npos);
+}
+
+TEST(Analyzer, SlowRestartIsAWarning) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 5);
+    scenario.pollRound(all);
+    for (const char* item : {"a-01", "a-02"}) {
+        takeDown(scenario, all, {item}, 6);
+        scenario.wait(5s).pollRound(all).status();
+    }
+    takeDown(scenario, all, {"a-03"}, 2);
+    EXPECT_EQ(scenario.findings()[0].severity, Severity::Info) << scenario.dump();
+    takeDown(scenario, all, {"a-03"}, 4);
+    EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Restarting) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].severity, Severity::Warning);
+    takeDown(scenario, all, {"a-03"}, 8);
+    EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Dead) << scenario.dump();
+}
+
+TEST(Analyzer, NodeThatDoesNotReturnIsDead) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 5);
+    scenario.pollRound(all);
+    for (int i = 0; i < 6; ++i) {
+        scenario.wait(5s).feedNoResponse("a-05", poller::FetchError::Refused);
+        scenario.pollRound(memberNames("a", 4), [](ViewBuilder& view) { view.dead("a-05"); });
+        scenario.status();
+    }
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Dead);
+}
+
+TEST(Analyzer, ReportsDuplicateAddress) {
+    AnalyzerFixture scenario;
+    for (int i = 0; i < 4; ++i) {
+        ViewBuilder view(i % 2 == 0 ? "x" : "y");
+        view.polledAddress("10.0.0.7:7946").alive("p");
+        view.alive("x").address("10.0.0.7:7946").alive("y").address("10.0.0.7:7946");
+        scenario.wait(2s).feedView(view);
+    }
+    ASSERT_EQ(scenario.count(CauseCode::DuplicateAddress), 1u) << scenario.dump();
+    EXPECT_FALSE(scenario.find(CauseCode::DuplicateAddress)->advisesRemoval);
+}
+
+TEST(Analyzer, ReportsSwappedAddresses) {
+    AnalyzerFixture scenario;
+    for (const auto& [name, polledAddress] :
+         {std::pair("a", "10.0.0.2:7946"), {"b", "10.0.0.1:7946"}}) {
+        ViewBuilder view(name);
+        view.polledAddress(polledAddress)
+            .alive("a")
+            .address("10.0.0.1:7946")
+            .alive("b")
+            .address("10.0.0.2:7946");
+        scenario.feedView(view);
+    }
+    EXPECT_EQ(scenario.text(CauseCode::SwappedAddresses),
+              "a and b advertise each other's address: swap them");
+}
+
+TEST(Analyzer, WrongAddressIsNotReportedAsIsolation) {
+    const std::vector<std::pair<std::string, std::string>> addresses{
+        {"a", "10.0.0.2:7946"}, {"b", "10.0.0.1:7946"}, {"c", "10.0.0.3:7946"}};
+    AnalyzerFixture scenario;
+    for (const auto& [name, polledAddress] : addresses) {
+        ViewBuilder view(name);
+        view.polledAddress(polledAddress);
+        for (const auto& [member, address] :
+             {std::pair("a", "10.0.0.1:7946"), {"b", "10.0.0.2:7946"}, {"c", "10.0.0.3:7946"}}) {
+            const bool isolated = (name == "b") != (member == std::string("b"));
+            (isolated ? view.dead(member) : view.alive(member)).address(address);
+        }
+        scenario.feedView(view);
+    }
+    EXPECT_EQ(scenario.count(CauseCode::SwappedAddresses), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(Analyzer, ReportsDuplicateIdAndSimilarNames) {
+    AnalyzerFixture scenario;
+    scenario.pollAll({"web-1", "WEB-1"}, [](ViewBuilder& view) {
+        for (const char* name : {"web-1", "WEB-1"}) {
+            view.alive(name).tags({{"role", "node"}, {"dc", "dc1"}, {"id", "1111-2222"}});
+        }
+    });
+    EXPECT_EQ(scenario.count(CauseCode::SimilarNames), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::DuplicateId), 1u) << scenario.dump();
+}
+
+TEST(Analyzer, NameComparisonIgnoresOnlyInvisibleCharacters) {
+    AnalyzerFixture different;
+    different.pollAll({"北京-1", "上海-1"});
+    EXPECT_EQ(different.count(CauseCode::SimilarNames), 0u) << different.dump();
+    AnalyzerFixture alike;
+    alike.pollAll({"北京-1", "北京\u200b-1"});
+    EXPECT_EQ(alike.count(CauseCode::SimilarNames), 1u) << alike.dump();
+}
+
+TEST(Analyzer, DetectsStaleLeaveIntentFromLamportTimes) {
+    const auto state = [](std::uint64_t timeOfN2) {
+        apps::SerfPushPull made;
+        made.statusLTimes = {{"n1", 2}, {"n2", timeOfN2}};
+        return apps::encode(made);
+    };
+    AnalyzerFixture scenario;
+    for (int i = 0; i < 3; ++i) {
+        scenario.wait(5s).pollAll({"n1", "n2"}, [&](ViewBuilder& view) {
+            view.state(state(view.build()->observer == "n2" ? 3 : 7));
+        });
+    }
+    EXPECT_EQ(scenario.text(CauseCode::StaleLeaveIntent),
+              "n1 holds an old order that n2 should leave, and calls it leaving though it lives");
+}
+
+TEST(Analyzer, StaleLeaveIntentPersistsAfterPushPull) {
+    std::uint64_t atN1 = 7;
+    std::uint64_t atN2 = 3;
+    AnalyzerFixture scenario;
+    const auto rounds = [&] {
+        for (int i = 0; i < 3; ++i) {
+            scenario.wait(5s).pollAll({"n1", "n2"}, [&](ViewBuilder& view) {
+                apps::SerfPushPull made;
+                made.statusLTimes = {{"n1", 2},
+                                     {"n2", view.build()->observer == "n2" ? atN2 : atN1}};
+                view.state(apps::encode(made));
+            });
+        }
+        return scenario.count(CauseCode::StaleLeaveIntent);
+    };
+    EXPECT_EQ(rounds(), 1u) << scenario.dump();
+    atN2 = 7;
+    EXPECT_EQ(rounds(), 1u) << scenario.dump();
+    // It joined again.
+    atN1 = atN2 = 9;
+    EXPECT_EQ(rounds(), 0u) << scenario.dump();
+}
+
+TEST(Analyzer, DetectsStaleLeaveIntentInAnyPollOrder) {
+    const auto analysis = [](AnalyzerFixture& scenario) {
+        scenario.pollAll({"n1", "n2"}, [](ViewBuilder& view) {
+            apps::SerfPushPull made;
+            made.statusLTimes = {{"n1", 2}, {"n2", view.build()->observer == "n2" ? 3u : 7u}};
+            view.state(apps::encode(made));
+        });
+    };
+    AnalyzerFixture scenario;
+    analysis(scenario);
+    // Whoever looks once is told to look again, and then it is plain.
+    ASSERT_TRUE(scenario.status().undecidedUntil);
+    analysis(scenario.wait(*scenario.status().undecidedUntil - scenario.status().at));
+    EXPECT_EQ(scenario.count(CauseCode::StaleLeaveIntent), 1u) << scenario.dump();
+}
+
+TEST(Analyzer, RestartsUnderNewNamesAreOneCrashLoop) {
+    AnalyzerFixture scenario;
+    scenario.pollRound({"a", "b"});
+    for (int generation = 0; generation < 6; ++generation) {
+        const std::vector<std::string> now = {"a", "b"};
+        scenario.wait(5s).pollRound(now, [&](ViewBuilder& view) {
+            for (int old = 0; old <= generation; ++old) {
+                view.row(
+                    "web-" + std::to_string(old),
+                    old < generation ? poller::ReportedState::Dead : poller::ReportedState::Alive,
+                    1);
+                view.address("10.0.0.9:7946");
+            }
+        });
+        scenario.status();
+    }
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].cause, CauseCode::CrashLoop);
+}
+
+/// a2 is gone, and at its address sits b3, which came with b1; `more` adds to their tables.
+void mergeAtReusedAddress(AnalyzerFixture& scenario,
+                          const std::function<void(ViewBuilder&)>& more) {
+    const auto addAt = [](ViewBuilder& view, const char* name, const char* address) {
+        view.alive(name).address(address);
+    };
+    const auto before = [&](ViewBuilder& view) {
+        addAt(view, "a1", "10.0.0.1:7946");
+        addAt(view, "a2", "10.0.0.2:7946");
+    };
+    scenario.pollRound({"a1", "a2"}, before);
+    scenario.status();
+    scenario.wait(5s).feedNoResponse("a2", poller::FetchError::Refused);
+    scenario.pollRound({"a1"}, before);
+    scenario.status();
+    scenario.wait(5s).pollRound({"a1", "b1", "b3"}, [&](ViewBuilder& view) {
+        addAt(view, "a1", "10.0.0.1:7946");
+        addAt(view, "b1", "10.0.0.7:7946");
+        addAt(view, "b3", "10.0.0.2:7946");
+        more(view);
+    });
+}
+
+TEST(Analyzer, ReportsMergeAtReusedAddress) {
+    AnalyzerFixture scenario;
+    mergeAtReusedAddress(scenario, [](ViewBuilder& view) {
+        view.row("b2", poller::ReportedState::Dead, 1).address("10.0.0.8:7946");
+    });
+    EXPECT_EQ(scenario.text(CauseCode::Merged), "two clusters have become one: a1 and b1 and b3")
+        << scenario.dump();
+    EXPECT_EQ(scenario.find(CauseCode::Merged)->severity, Severity::Critical);
+}
+
+TEST(Analyzer, RenameWithOneJoinIsOnlyPossibleMerge) {
+    AnalyzerFixture scenario;
+    mergeAtReusedAddress(scenario, [](ViewBuilder&) {});
+    EXPECT_EQ(scenario.text(CauseCode::Merged),
+              "two clusters have probably become one: a1 and b1 and b3")
+        << scenario.dump();
+    EXPECT_EQ(scenario.find(CauseCode::Merged)->severity, Severity::Info);
+}
+
+TEST(Analyzer, RefusingNodeIsNotDeadWhilePeersReportAlive) {
+    AnalyzerFixture scenario;
+    const auto listed = [](ViewBuilder& view) { view.alive("c"); };
+    for (int i = 0; i < 6; ++i) {
+        scenario.wait(5s)
+            .feedNoResponse("c", poller::FetchError::Refused)
+            .pollRound({"a", "b"}, listed);
+        scenario.status();
+    }
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::Unreachable), 1u) << scenario.dump();
+}
+
+TEST(Analyzer, RefusedConnectionsAreNotConnectionLoss) {
+    AnalyzerFixture scenario;
+    const std::vector<std::string> all = {"a", "b", "c"};
+    scenario.pollRound(all);
+    scenario.status();
+    for (int i = 0; i < 4; ++i) {
+        scenario.wait(5s);
+        for (const std::string& name : all) {
+            scenario.feedNoResponse(name, poller::FetchError::Refused);
+        }
+        scenario.pollRound({});
+    }
+    EXPECT_EQ(scenario.count(CauseCode::ConnectionLost), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 3u) << scenario.dump();
+}
+
+TEST(Analyzer, ReportsRespondingNodeThatPeersListAsLeft) {
+    AnalyzerFixture scenario;
+    for (int i = 0; i < 4; ++i) {
+        scenario.wait(5s).pollRound({"a", "b", "c"}, [](ViewBuilder& view) {
+            view.row("c",
+                     view.build()->observer == "c" ? poller::ReportedState::Alive
+                                                   : poller::ReportedState::Left,
+                     1);
+        });
+    }
+    EXPECT_EQ(scenario.text(CauseCode::Suspected),
+              "c answers us, and has left for 2 of 2 observers")
+        << scenario.dump();
+    EXPECT_FALSE(scenario.status().headline.healthy);
+}
+
+TEST(Analyzer, SelfReportedLeaveOverridesPeers) {
+    AnalyzerFixture scenario;
+    for (int i = 0; i < 4; ++i) {
+        scenario.wait(5s).pollRound({"a", "b", "c"}, [](ViewBuilder& view) {
+            view.row("c",
+                     view.build()->observer == "c" ? poller::ReportedState::Left
+                                                   : poller::ReportedState::Alive,
+                     1);
+        });
+    }
+    EXPECT_EQ(scenario.text(CauseCode::LeftButRunning),
+              "c has left the cluster, and its process goes on running")
+        << scenario.dump();
+}
+
+TEST(Analyzer, SelfReapedNodeCountsAsLeftButRunning) {
+    AnalyzerFixture scenario;
+    for (int i = 0; i < 4; ++i) {
+        scenario.wait(5s).pollRound({"a", "b"}, [](ViewBuilder& view) { view.alive("c"); });
+        scenario.feedView(ViewBuilder("c").alive("a").alive("b"));
+    }
+    EXPECT_EQ(scenario.text(CauseCode::LeftButRunning),
+              "c has left the cluster, and its process goes on running")
+        << scenario.dump();
+}
+
+TEST(Analyzer, NodeBehindLoadBalancerIsAlive) {
+    AnalyzerFixture scenario;
+    for (int i = 0; i < 4; ++i) {
+        scenario.wait(5s);
+        ViewBuilder viaBalancer("a");
+        scenario.feedView(viaBalancer.polledAddress("192.0.2.50:7946").alive("a").alive("b"));
+        scenario.pollRound({"b"}, [](ViewBuilder& view) { view.alive("a"); });
+        scenario.feedNoResponse("a", poller::FetchError::TimedOut);
+    }
+    EXPECT_EQ(scenario.status().counts.alive, 2u);
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(Analyzer, DetectsDuplicateNameInSinglePoll) {
+    AnalyzerFixture scenario;
+    for (const char* address : {"10.0.0.1:7946", "10.0.0.2:7946"}) {
+        ViewBuilder view("twin");
+        scenario.feedView(view.polledAddress(address).alive("twin").address(address));
+    }
+    EXPECT_NE(
+        scenario.text(CauseCode::DuplicateName).find("twin answers at 10.0.0.1:7946 and 10.0.0.2:"),
+        std::string::npos)
+        << scenario.dump();
+    EXPECT_FALSE(scenario.status().headline.healthy);
+}
+
+TEST(Analyzer, UnreachableSeedPreventsHealthyHeadline) {
+    AnalyzerFixture scenario;
+    scenario.pollRound(memberNames("a", 3));
+    poller::FetchFailed silent;
+    silent.address = *base::Endpoint::parse("10.9.9.9:7946");
+    silent.error = poller::FetchError::Refused;
+    scenario.feed(silent);
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "3 members answer, and nobody could be read at 10.9.9.9:7946.");
+    EXPECT_FALSE(scenario.status().headline.healthy);
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(Analyzer, BlamesObserverThatMissesSeveralNodes) {
+    AnalyzerFixture scenario;
+    for (int i = 0; i < 40; ++i) {
+        scenario.wait(5s);
+        for (const std::string observer : {"a", "b", "c", "d"}) {
+            ViewBuilder view(observer);
+            for (const std::string member : {"a", "b", "c", "d"}) {
+                if (observer != "d" || member == "d" || member == "a") {
+                    view.alive(member);
+                }
+            }
+            scenario.feedView(view);
+        }
+        scenario.pollRound({});
+    }
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].text.english(),
+              "d does not list b and c, whom the others hold alive");
+    EXPECT_EQ(scenario.findings()[0].nodes[0], "d");
+}
+
+TEST(Analyzer, LocalNodeIsAliveDespiteEarlierLeave) {
+    AnalyzerFixture scenario;
+    const auto peers = memberNames("a", 3);
+    scenario.pollAll(peers, [](ViewBuilder& view) { view.left("us", 5); });
+    EXPECT_EQ(scenario.status().find("us")->verdict(), Verdict::Left);
+    scenario.analyzer().setLocalName("us");
+    scenario.wait(5s).pollAll(peers, [](ViewBuilder& view) { view.alive("us", 2); });
+    EXPECT_EQ(scenario.status().find("us")->verdict(), Verdict::Alive);
+}
+
+TEST(Analyzer, MassJoinIsOneChangeAndSharesEqualEvaluations) {
+    AnalyzerFixture scenario;
+    for (int i = 0; i < 3; ++i) {
+        scenario.wait(5s).pollRound({"a", "b"}).status();
+    }
+    scenario.analyzer().takeChanges();
+    scenario.wait(5s).pollRound({"a", "b"}, [](ViewBuilder& view) {
+        for (int i = 100; i < 500; ++i) {
+            view.alive("m-" + std::to_string(i)).address("10.9.0.1:" + std::to_string(i));
+        }
+        view.row("m-200", poller::ReportedState::Alive, 7).address("10.9.0.1:200");
+        view.row("m-300", poller::ReportedState::Suspect, 1).address("10.9.0.1:300");
+        view.alive("m-400").tags({{"swimscope", "1"}}).address("10.9.0.1:400");
+    });
+    const ClusterStatusRef status = scenario.analyzer().evaluate(scenario.now());
+    EXPECT_TRUE(status->find("m-100")->evaluation() == status->find("m-199")->evaluation());
+    for (int i = 100; i < 500; ++i) {
+        const MemberStatus& member = *status->find("m-" + std::to_string(i));
+        EXPECT_EQ(member.address().port, i);
+        EXPECT_EQ(member.incarnation(), i == 200 ? 7u : 1u) << i;
+        EXPECT_EQ(member.verdict(), i == 300 ? Verdict::Suspect : Verdict::Alive) << i;
+        EXPECT_EQ(member.isSwimscope(), i == 400) << i;
+    }
+    const std::vector<Change> changes = scenario.analyzer().takeChanges();
+    ASSERT_FALSE(changes.empty());
+    EXPECT_EQ(changes.front().newcomers.size(), 400u);
+    EXPECT_NE(scenario.dump().find("399 members came at once"), std::string::npos)
+        << scenario.dump();
+}
+
+TEST(Analyzer, ReportsTheSameFindingOnDay400AsOnTheFirstDay) {
+    const auto all = memberNames("a", 4);
+    const auto suspicionAfter = [&all](base::Duration uptime) {
+        AnalyzerFixture scenario;
+        scenario.pollRound(all).status();
+        scenario.wait(uptime).pollRound(all).status();
+        const base::Instant began = scenario.wait(5s).now();
+        for (int i = 0; i < 3; ++i) {
+            scenario.pollRound(all, [](ViewBuilder& view) {
+                if (view.build()->observer != "a-04") {
+                    view.suspect("a-04");
+                }
+            });
+            scenario.wait(5s).status();
+        }
+        EXPECT_FALSE(scenario.findings().empty());
+        for (const Finding& finding : scenario.findings()) {
+            EXPECT_GE(finding.since, began) << scenario.dump();
+        }
+        return scenario.dump();
+    };
+    EXPECT_EQ(suspicionAfter(400 * 24h), suspicionAfter(1h));
+}
+
+TEST(Analyzer, ConsulLanAndWanNamesAreNotDuplicateId) {
+    const auto duplicates = [](const std::vector<std::string>& names) {
+        AnalyzerFixture scenario;
+        scenario.pollAll(names, [&names](ViewBuilder& view) {
+            for (const std::string& name : names) {
+                view.alive(name).tags({{"role", "consul"}, {"dc", "dc1"}, {"id", "1111-2222"}});
+            }
+        });
+        const Finding* finding = scenario.find(CauseCode::DuplicateId);
+        return finding ? finding->nodes : std::vector<std::string>();
+    };
+    EXPECT_TRUE(duplicates({"n1", "n1.dc1"}).empty());
+    EXPECT_EQ(duplicates({"n1", "n1.dc1", "n2", "n2.dc1"}), (std::vector<std::string>{"n1", "n2"}));
+}
+
+/// Polls n1 and n2, which list n3 as dead at `ip`. This host has that address and refuses.
+void refuseAtLocalAddress(AnalyzerFixture& scenario, const std::string& ip) {
+    const base::Endpoint address = *base::Endpoint::parse(ip + ":4648");
+    scenario.analyzer().addLocalAddresses({address.ip});
+    for (int i = 0; i < 6; ++i) {
+        scenario.wait(5s).pollRound({"n1", "n2"}, [&](ViewBuilder& view) {
+            view.dead("n3").address(address.toString());
+            view.tags({{"role", "nomad"}, {"region", "global"}});
+        });
+        scenario.feed(poller::FetchFailed{address, "n3", base::verbatim("refused"),
+                                          poller::FetchError::Refused});
+        scenario.status();
+    }
+}
+
+TEST(Analyzer, LocalRefusalOutsideClusterNetworkDoesNotProveDeath) {
+    AnalyzerFixture scenario;
+    refuseAtLocalAddress(scenario, "172.17.0.1");
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 0u) << scenario.dump();
+    EXPECT_FALSE(scenario.findings().empty());
+    for (const Finding& finding : scenario.findings()) {
+        EXPECT_FALSE(finding.advisesRemoval) << scenario.dump();
+    }
+}
+
+TEST(Analyzer, LocalRefusalInClusterNetworkProvesDeath) {
+    AnalyzerFixture scenario;
+    const std::string peer = test::addressForName("n1").ip.toString();
+    refuseAtLocalAddress(scenario, peer.substr(0, peer.rfind('.')) + ".0");
+    ASSERT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
+    EXPECT_TRUE(scenario.find(CauseCode::Dead)->advisesRemoval);
+}
+
+}  // namespace
+}  // namespace swimscope::diagnosis

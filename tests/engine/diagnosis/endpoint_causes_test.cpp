@@ -1,0 +1,101 @@
+#include "engine/diagnosis/endpoint/endpoint_causes.h"
+
+#include <optional>
+#include <utility>
+
+#include <gtest/gtest.h>
+
+#include "engine/base/random.h"
+
+namespace swimscope::diagnosis {
+namespace {
+
+using enum EndpointSign;
+
+std::string_view causeFor(EndpointSigns signs) {
+    const EndpointCause* cause = findCause(signs);
+    return cause == nullptr ? "none" : causeName(cause->code);
+}
+
+TEST(EndpointCauses, NoCauseWithoutSymptoms) {
+    EXPECT_EQ(causeFor({}), "none");
+    EXPECT_EQ(causeFor({MemberList, UdpAck, TcpAck, OtherPort, SharedAddress}), "none");
+}
+
+TEST(EndpointCauses, RequiredSignsSelectTheirCause) {
+    for (const EndpointCause& cause : endpointCauses()) {
+        for (int i = 0; i <= static_cast<int>(OtherPort); ++i) {
+            EndpointSigns signs = cause.requiresAll;
+            const auto item = static_cast<EndpointSign>(i);
+            if (cause.requiresAny.none() ? i > 0 : !cause.requiresAny.has(item)) {
+                continue;
+            }
+            signs.add(item, !cause.requiresAny.none());
+            EXPECT_EQ(causeFor(signs), causeName(cause.code)) << i;
+        }
+    }
+}
+
+TEST(EndpointCauses, EverySymptomHasACause) {
+    for (int i = 0; i <= static_cast<int>(VersionConflict); ++i) {
+        const auto symptom = static_cast<EndpointSign>(i);
+        if (symptom == NoAck) {
+            continue;  // Unanswered pings always come with something that streams did.
+        }
+        for (const EndpointSigns& extra : {EndpointSigns{}, EndpointSigns{NoAck},
+                                           EndpointSigns{UdpAck}, EndpointSigns{OtherPort}}) {
+            EndpointSigns signs = extra;
+            signs.add(symptom);
+            EXPECT_NE(findCause(signs), nullptr) << i;
+        }
+    }
+}
+
+TEST(EndpointCauses, NeverSelectsExcludedCause) {
+    const std::pair<EndpointSigns, const char*> all[] = {
+        // A process that answers a ping does not stand still.
+        {{Unresponsive, UdpAck}, "out-of-handles"},
+        {{Unresponsive, NoAck}, "hung"},
+        {{Unresponsive, NoAck, TcpAck}, "stuck-callback"},
+        // A send that this computer refuses says nothing about the other end.
+        {{Refused, NoAck, Forbidden}, "own-firewall"},
+        {{MemberList, NoAck, Forbidden}, "own-firewall"},
+        {{Refused, NoAck}, "nothing-listens"},
+        {{Refused, UdpAck}, "tcp-blocked"},
+        {{NoRoute, UdpAck}, "tcp-blocked"},
+        // Who acknowledges a datagram has our label.
+        {{Closed, UdpAck}, "tcp-blocked"},
+        {{Closed, NoAck, LabelMismatch}, "label"},
+        {{Closed, NoAck, LabelUnsupported}, "not-memberlist"},
+        {{Closed, NoAck, LabelUnsupported, OtherPort}, "rpc-port"},
+        {{Closed, TcpAck, NoAck}, "busy"},
+        // With a key of ours that opens the answer, the key is not missing.
+        {{KeyRefused, NoAck, OtherKeyAccepted, MemberList}, "key-order"},
+        {{Encrypted, NoAck}, "no-key"},
+        {{MemberList, NoAck}, "udp-blocked"},
+        {{MemberList, UnexpectedName, Swapped, UdpAck}, "crossed-addresses"},
+        {{MemberList, UnexpectedName, UdpAck}, "another-name"},
+        {{MemberList, NameVaries, NoAck}, "balanced-address"},
+        {{MemberList, NameVaries, SharedAddress, UdpAck}, "one-address-two-hosts"},
+    };
+    for (const auto& [signs, name] : all) {
+        EXPECT_EQ(causeFor(signs), name);
+    }
+}
+
+TEST(EndpointCauses, SelectedCauseMatchesRandomSigns) {
+    base::Random random(1);
+    for (int run = 0; run < 20000; ++run) {
+        EndpointSigns signs;
+        for (int i = 0; i <= static_cast<int>(OtherPort); ++i) {
+            signs.add(static_cast<EndpointSign>(i), random.below(5) == 0);
+        }
+        if (const EndpointCause* cause = findCause(signs)) {
+            EXPECT_TRUE(cause->matches(signs));
+            EXPECT_FALSE((cause->explains & filterSymptoms(signs)).none());
+        }
+    }
+}
+
+}  // namespace
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,690 @@
+#include <gtest/gtest.h>
+
+#include "engine/poller/doctor/endpoint_checker.h"
+#include "engine/poller/limits.h"
+#include "tests/support/polled_cluster.h"
+#include "tests/support/scripted_peer.h"
+#include "tests/support/securities.h"
+#include "tests/support/virtual_network.h"
+
+namespace swimscope::diagnosis {
+namespace {
+
+using namespace std::chrono_literals;
+using test::FakeMember;
+using test::ScriptedPeer;
+using test::StreamResponse;
+
+constexpr const char* kAddress = "10.0.0.1:7946";
+
+StreamResponse textReply(std::string_view text, bool close = true) {
+    return {base::toBytes(text), close, {}};
+}
+
+StreamResponse hexReply(std::string_view hex) {
+    StreamResponse answer;
+    base::fromHex(hex, answer.bytes);
+    answer.close = true;
+    return answer;
+}
+
+std::string joinLines(const std::vector<base::Phrase>& lines) {
+    std::string text;
+    for (const std::string& line : base::english(lines)) {
+        text += line + '\n';
+    }
+    return text;
+}
+
+std::optional<EndpointDiagnosis> diagnoseAt(ScriptedPeer& peer, std::string at = kAddress,
+                                            std::string name = {}) {
+    const auto check = peer.checkEndpoint(std::move(at), std::move(name));
+    return check ? std::optional(diagnoseEndpoint(*check)) : std::nullopt;
+}
+
+std::string_view causeLabel(const std::optional<CauseCode>& cause) {
+    return cause ? causeName(*cause) : "healthy";
+}
+constexpr std::optional<CauseCode> kHealthy = std::nullopt;
+
+/// It must come with everything a person needs.
+void expectComplete(const std::optional<EndpointDiagnosis>& finding,
+                    std::optional<CauseCode> cause) {
+    ASSERT_TRUE(finding);
+    EXPECT_EQ(causeLabel(finding->cause), causeLabel(cause)) << finding->text.english() << '\n'
+                                                             << joinLines(finding->evidence);
+    EXPECT_EQ(finding->text.english().back(), '.');
+    EXPECT_FALSE(finding->evidence.empty());
+    EXPECT_FALSE(finding->advice.empty());
+    EXPECT_LE(finding->bytes.size(), poller::kMaxEvidence);
+}
+
+bool mentions(const std::string& text, std::string_view part) {
+    return text.find(part) != std::string::npos;
+}
+
+TEST(EndpointDiagnosis, ReportsHealthyMember) {
+    ScriptedPeer peer;
+    FakeMember member;
+    member.attachTo(peer);
+    const auto finding = diagnoseAt(peer, kAddress, "a");
+    expectComplete(finding, kHealthy);
+    EXPECT_TRUE(mentions(joinLines(finding->evidence), "ack after"))
+        << joinLines(finding->evidence);
+    EXPECT_EQ(finding->bytes.front(), 0x06);
+}
+
+EndpointDiagnosis diagnoseForJoin(const FakeMember& member, std::optional<base::Endpoint> self) {
+    poller::PollerOptions options;
+    options.self = self;
+    ScriptedPeer peer(options);
+    member.attachTo(peer);
+    return diagnoseEndpoint(*peer.checkEndpoint(kAddress, {}, /*checkInbound=*/true));
+}
+
+TEST(EndpointDiagnosis, ChecksInboundReachabilityBeforeJoin) {
+    const auto localAddress = base::Endpoint::parse("10.0.0.9:4000");
+    FakeMember member;
+    EndpointDiagnosis finding = diagnoseForJoin(member, localAddress);
+    EXPECT_EQ(finding.inbound, InboundStatus::Open) << joinLines(finding.evidence);
+    EXPECT_TRUE(finding.healthy());
+    EXPECT_EQ(diagnoseForJoin(member, std::nullopt).inbound, InboundStatus::NotMeasured);
+
+    member.canReachPoller = false;
+    finding = diagnoseForJoin(member, localAddress);
+    EXPECT_EQ(finding.inbound, InboundStatus::Closed);
+    EXPECT_TRUE(finding.healthy()) << "it can be read as well as any other";
+    EXPECT_TRUE(mentions(finding.joinAdvice.english(), "read the cluster instead"));
+
+    member.udp = false;
+    finding = diagnoseForJoin(member, localAddress);
+    EXPECT_EQ(finding.inbound, InboundStatus::Closed);
+    expectComplete(finding, CauseCode::UdpBlocked);
+
+    // Where nothing can be read nothing is known of the way back either.
+    member.security = test::securityWith({test::testKey('k')});
+    EXPECT_EQ(diagnoseForJoin(member, localAddress).inbound, InboundStatus::NotMeasured);
+}
+
+TEST(EndpointDiagnosis, SkipsInboundCheckWhenNotJoining) {
+    poller::PollerOptions options;
+    options.self = base::Endpoint::parse("10.0.0.9:4000");
+    ScriptedPeer peer(options);
+    FakeMember member;
+    member.attachTo(peer);
+    const auto finding = diagnoseAt(peer);
+    EXPECT_EQ(finding->inbound, InboundStatus::NotRequested);
+    EXPECT_TRUE(finding->joinAdvice.empty());
+    EXPECT_EQ(peer.poller.counters().indirectProbes, 0u);
+}
+
+TEST(EndpointDiagnosis, PingsByListedNameIfNameIsRequired) {
+    ScriptedPeer peer;
+    FakeMember member;
+    member.answersEmptyNames = false;
+    member.attachTo(peer);
+    expectComplete(diagnoseAt(peer), kHealthy);
+}
+
+TEST(EndpointDiagnosis, ReportsUnknownHostName) {
+    ScriptedPeer peer;
+    expectComplete(diagnoseAt(peer, "nowhere.example:7946"), CauseCode::NameUnknown);
+}
+
+TEST(EndpointDiagnosis, ReportsInvalidAddress) {
+    ScriptedPeer peer;
+    expectComplete(diagnoseAt(peer, "10.0.0.1:seven"), CauseCode::NameUnknown);
+}
+
+TEST(EndpointDiagnosis, TriesAllResolvedAddresses) {
+    ScriptedPeer peer;
+    FakeMember member;
+    member.table[0].address = "10.0.0.2:7946";
+    member.attachTo(peer);
+    peer.names["db"] = {*base::Endpoint::parse("10.0.0.1:7946"),
+                        *base::Endpoint::parse("10.0.0.2:7946")};
+    peer.dial = [](const base::Endpoint& to) {
+        return to.toString() == "10.0.0.1:7946" ? "connection refused" : "";
+    };
+    const auto finding = diagnoseAt(peer, "db");
+    expectComplete(finding, kHealthy);
+    EXPECT_TRUE(mentions(joinLines(finding->evidence), "10.0.0.1:7946"))
+        << joinLines(finding->evidence);
+}
+
+TEST(EndpointDiagnosis, ReportsRefusedConnection) {
+    ScriptedPeer peer;
+    peer.dial = [](const auto&) { return "Connection refused"; };
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::NothingListens);
+    EXPECT_TRUE(mentions(joinLines(finding->evidence), "Connection refused"))
+        << joinLines(finding->evidence);
+}
+
+TEST(EndpointDiagnosis, ReportsBlockedTcp) {
+    ScriptedPeer peer;
+    FakeMember member;
+    member.attachTo(peer);
+    peer.dial = [](const auto&) { return "connection refused"; };
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::TcpBlocked);
+    EXPECT_TRUE(finding->responds);
+}
+
+TEST(EndpointDiagnosis, ReportsNoRoute) {
+    ScriptedPeer peer;
+    peer.dial = [](const auto&) { return "silence"; };
+    expectComplete(diagnoseAt(peer), CauseCode::NoRoute);
+    EXPECT_LE(peer.now - base::Instant{1h}, 11s) << "about the stream's timeout";
+}
+
+TEST(EndpointDiagnosis, ReportsHungProcess) {
+    ScriptedPeer peer;
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::Hung);
+    EXPECT_TRUE(finding->bytes.empty());
+    EXPECT_LE(peer.now - base::Instant{1h}, 11s) << "about the stream's timeout";
+}
+
+TEST(EndpointDiagnosis, ReportsMissingLabel) {
+    ScriptedPeer peer;
+    FakeMember member;
+    member.security.label = "eu";
+    member.attachTo(peer);
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::Label);
+    EXPECT_TRUE(mentions(finding->text.english(), "we have none")) << finding->text.english();
+}
+
+TEST(EndpointDiagnosis, ReportsWrongLabel) {
+    wire::Security local;
+    local.label = "us";
+    ScriptedPeer peer({}, std::move(local));
+    FakeMember member;
+    member.security.label = "eu";
+    member.attachTo(peer);
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::Label);
+    EXPECT_TRUE(mentions(finding->text.english(), "another label than 'us'"))
+        << finding->text.english();
+}
+
+TEST(EndpointDiagnosis, ReportsUnexpectedLabel) {
+    wire::Security local;
+    local.label = "us";
+    ScriptedPeer peer({}, std::move(local));
+    FakeMember member;
+    member.attachTo(peer);
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::Label);
+    EXPECT_TRUE(mentions(finding->text.english(), "takes no label")) << finding->text.english();
+}
+
+TEST(EndpointDiagnosis, ClosingServerWithoutLabelSupportIsNotMemberlist) {
+    for (const StreamResponse& answer :
+         {StreamResponse{{}, true, {}}, StreamResponse{{}, false, "connection reset by peer"}}) {
+        ScriptedPeer peer;
+        peer.stream = [&](const auto&) { return answer; };
+        const auto finding = diagnoseAt(peer);
+        expectComplete(finding, CauseCode::NotMemberlist);
+        EXPECT_FALSE(finding->responds);
+    }
+}
+
+TEST(EndpointDiagnosis, BusyMemberIsNotLabelMismatch) {
+    ScriptedPeer peer;
+    FakeMember member;
+    member.refusesPushPulls = true;
+    member.attachTo(peer);
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::Busy);
+    EXPECT_TRUE(mentions(finding->text.english(), "answers a ping")) << finding->text.english();
+}
+
+TEST(EndpointDiagnosis, ReportsMissingKeyWithEncryptionVersion) {
+    for (const std::uint8_t protocol : {std::uint8_t{1}, std::uint8_t{2}}) {
+        ScriptedPeer peer;
+        FakeMember member;
+        member.security = test::securityWith({test::testKey('k')}, "", protocol);
+        member.attachTo(peer);
+        const auto finding = diagnoseAt(peer);
+        expectComplete(finding, CauseCode::NoKey);
+        EXPECT_EQ(finding->bytes.front(), 0x0a);
+        EXPECT_TRUE(mentions(finding->text.english(), protocol == 1 ? "version 0" : "version 1"))
+            << finding->text.english();
+    }
+}
+
+TEST(EndpointDiagnosis, ReportsMissingKeyFromPlaintextError) {
+    ScriptedPeer peer;
+    peer.stream = [](const auto&) {
+        return StreamResponse{wire::encoded(wire::Err{"remote state is not encrypted"}), true, {}};
+    };
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::NoKey);
+    EXPECT_TRUE(mentions(finding->text.english(), "remote state is not encrypted"));
+}
+
+TEST(EndpointDiagnosis, ReportsWrongKey) {
+    ScriptedPeer peer({}, test::securityWith({test::testKey('x')}));
+    FakeMember member;
+    member.security = test::securityWith({test::testKey('k')});
+    member.attachTo(peer);
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::WrongKey);
+    EXPECT_EQ(finding->bytes.front(), 0x0a);
+}
+
+TEST(EndpointDiagnosis, ReportsUnencryptedCluster) {
+    ScriptedPeer peer({}, test::securityWith({test::testKey('x')}));
+    FakeMember member;
+    member.attachTo(peer);
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::NotEncrypted);
+    EXPECT_EQ(finding->bytes.front(), 0x0d);
+}
+
+TEST(EndpointDiagnosis, DetectsEncryptionRollout) {
+    ScriptedPeer peer({}, test::securityWith({test::testKey('x')}));
+    FakeMember member;
+    member.security = test::securityWith({test::testKey('x')});
+    member.security.verifyOutgoing = false;
+    member.attachTo(peer);
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::PartlyEncrypted);
+    EXPECT_TRUE(mentions(finding->text.english(), "rolled out")) << finding->text.english();
+}
+
+TEST(EndpointDiagnosis, DetectsHttpServerThatRepliesImmediately) {
+    ScriptedPeer peer;
+    peer.stream = [](const auto&) {
+        return textReply("HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n");
+    };
+    expectComplete(diagnoseAt(peer), CauseCode::Http);
+}
+
+TEST(EndpointDiagnosis, DetectsHttpServerThatWaitsForNewline) {
+    ScriptedPeer peer;
+    peer.stream = [](const base::Bytes& request) {
+        return request.back() == '\n' ? textReply("HTTP/1.1 400 Bad Request\r\n\r\n")
+                                      : StreamResponse{};
+    };
+    expectComplete(diagnoseAt(peer), CauseCode::Http);
+}
+
+TEST(EndpointDiagnosis, DetectsHttp2Server) {
+    ScriptedPeer peer;
+    peer.stream = [](const auto&) { return hexReply("00000604000000000000030000006400"); };
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::Http);
+    EXPECT_TRUE(mentions(finding->text.english(), "HTTP/2")) << finding->text.english();
+}
+
+TEST(EndpointDiagnosis, DetectsTlsAlert) {
+    ScriptedPeer peer;
+    peer.stream = [](const auto&) { return hexReply("15030100020246"); };
+    expectComplete(diagnoseAt(peer), CauseCode::Tls);
+}
+
+TEST(EndpointDiagnosis, DetectsClosingTlsServerByClientHello) {
+    ScriptedPeer peer;
+    peer.stream = [](const base::Bytes& request) {
+        return request.front() == 0x16 ? hexReply("1603030054020000500303")
+                                       : StreamResponse{{}, true, {}};
+    };
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::Tls);
+    EXPECT_EQ(finding->bytes.front(), 0x16);
+}
+
+TEST(EndpointDiagnosis, DetectsWaitingTlsServerByClientHello) {
+    // Alertmanager's does.
+    ScriptedPeer peer;
+    peer.stream = [](const base::Bytes& request) {
+        return request.front() == 0x16 ? hexReply("15030300020228") : StreamResponse{};
+    };
+    expectComplete(diagnoseAt(peer), CauseCode::Tls);
+}
+
+TEST(EndpointDiagnosis, DetectsDskitTransport) {
+    ScriptedPeer peer;
+    FakeMember member;
+    peer.stream = [&](const base::Bytes& request) {
+        if (request.front() != 0x02) {
+            return StreamResponse{{}, true, {}};
+        }
+        return member.stream({request.begin() + 1, request.end()});
+    };
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::OtherTransport);
+    EXPECT_TRUE(finding->responds);
+    EXPECT_TRUE(mentions(joinLines(finding->evidence), "byte 02")) << joinLines(finding->evidence);
+}
+
+TEST(EndpointDiagnosis, ReportsBlockedUdp) {
+    ScriptedPeer peer;
+    FakeMember member;
+    member.udp = false;
+    member.attachTo(peer);
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::UdpBlocked);
+    EXPECT_TRUE(mentions(joinLines(finding->evidence), "no ack to 3"))
+        << joinLines(finding->evidence);
+}
+
+TEST(EndpointDiagnosis, ReportsUnexpectedName) {
+    ScriptedPeer peer;
+    FakeMember member;
+    member.attachTo(peer);
+    const auto finding = diagnoseAt(peer, kAddress, "b");
+    expectComplete(finding, CauseCode::AnotherName);
+    EXPECT_TRUE(mentions(finding->text.english(), "'a'")) << finding->text.english();
+}
+
+TEST(EndpointDiagnosis, ChecksNameOverTcpIfUdpIsBlocked) {
+    ScriptedPeer peer;
+    FakeMember member;
+    member.udp = false;
+    member.attachTo(peer);
+    expectComplete(diagnoseAt(peer, kAddress, "b"), CauseCode::AnotherName);
+}
+
+TEST(EndpointDiagnosis, ReportsVersionConflictWithCulprit) {
+    ScriptedPeer peer;
+    FakeMember member;
+    member.table = {{"a", kAddress, wire::NodeState::Alive, {1, 5, 2, 2, 5, 4}},
+                    {"b", "10.0.0.2:7946", wire::NodeState::Alive, {1, 5, 2, 2, 5, 5}},
+                    {"plain", "10.0.0.3:7946", wire::NodeState::Alive, {1, 5, 2, 0, 0, 0}}};
+    member.attachTo(peer);
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::VersionDiffers);
+    EXPECT_TRUE(mentions(finding->text.english(), "'plain'")) << finding->text.english();
+}
+
+TEST(EndpointDiagnosis, ReportsRejectedLocalVersions) {
+    const base::Bytes plain{1, 5, 2, 0, 255, 0};
+    const base::Bytes serf{1, 5, 2, 0, 255, 4};
+    for (const base::Bytes& local : {plain, serf}) {
+        ScriptedPeer peer;
+        FakeMember member;
+        member.table = {{"a", kAddress, wire::NodeState::Alive, {1, 5, 2, 2, 5, 4}}};
+        member.attachTo(peer);
+        poller::CheckEndpoint command{kAddress, {}};
+        command.versions = local;
+        peer.command(1, std::move(command));
+        peer.run();
+        const auto check = peer.checkResult();
+        ASSERT_TRUE(check);
+        const EndpointDiagnosis finding = diagnoseEndpoint(*check);
+        EXPECT_EQ(finding.cause == CauseCode::VersionDiffers, local == plain);
+        EXPECT_EQ(preventsJoin(finding), local == plain) << finding.text.english();
+    }
+}
+
+TEST(EndpointDiagnosis, ReportsUnknownProtocol) {
+    ScriptedPeer peer;
+    peer.stream = [](const auto&) { return hexReply("deadbeef0badf00d"); };
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::NotMemberlist);
+    EXPECT_EQ(base::toHex(finding->bytes), "deadbeef0badf00d");
+}
+
+TEST(EndpointDiagnosis, QuotesServerBanner) {
+    ScriptedPeer peer;
+    peer.stream = [](const auto&) { return textReply("SSH-2.0-OpenSSH_9.6\r\n", /*close=*/false); };
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::NotMemberlist);
+    EXPECT_TRUE(mentions(finding->text.english(), "SSH-2.0")) << finding->text.english();
+}
+
+TEST(EndpointDiagnosis, ReportsTruncatedResponse) {
+    ScriptedPeer peer;
+    FakeMember member;
+    peer.stream = [&](const auto&) {
+        base::Bytes whole = member.encodeState();
+        whole.resize(whole.size() / 2);
+        return StreamResponse{whole, true, {}};
+    };
+    expectComplete(diagnoseAt(peer), CauseCode::BrokenOff);
+}
+
+TEST(EndpointDiagnosis, TimesOutOnStalledMemberList) {
+    ScriptedPeer peer;
+    peer.stream = [](const auto&) {
+        StreamResponse answer = hexReply("0683a44a6f696ec2a54e6f646573");
+        answer.close = false;
+        return answer;
+    };
+    expectComplete(diagnoseAt(peer), CauseCode::BrokenOff);
+    EXPECT_LE(peer.now - base::Instant{1h}, 11s) << "about the stream's timeout";
+}
+
+TEST(EndpointDiagnosis, ReportsLocalFirewallForAnyTcpResult) {
+    for (const char* dialResult : {"connection refused", "silence", ""}) {
+        ScriptedPeer peer;
+        FakeMember member;
+        member.attachTo(peer);
+        peer.dial = [&](const auto&) { return dialResult; };
+        peer.datagramError = {io::Failure::Forbidden, base::verbatim("Operation not permitted")};
+        expectComplete(diagnoseAt(peer), CauseCode::LocalFirewall);
+    }
+}
+
+TEST(EndpointDiagnosis, ReportsNoLocalNetwork) {
+    ScriptedPeer peer;
+    peer.dial = [](const auto&) { return "Network is unreachable"; };
+    peer.dialFailure = io::Failure::NoNetwork;
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::NoRoute);
+    EXPECT_TRUE(mentions(finding->text.english(), "This computer has no way"))
+        << finding->text.english();
+}
+
+TEST(EndpointDiagnosis, SilentTcpWithUdpAcksIsFdExhaustion) {
+    ScriptedPeer peer;
+    FakeMember member;
+    member.attachTo(peer);
+    peer.stream = [](const auto&) { return StreamResponse{}; };
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::FdExhaustion);
+    EXPECT_TRUE(finding->responds);
+}
+
+TEST(EndpointDiagnosis, OnlyTcpAcksIsStalledGossip) {
+    ScriptedPeer peer;
+    FakeMember member;
+    peer.stream = [&](const base::Bytes& request) {
+        return request.front() == 0 ? member.stream(request) : StreamResponse{};
+    };
+    expectComplete(diagnoseAt(peer), CauseCode::GossipStalled);
+}
+
+TEST(EndpointDiagnosis, RpcPortAdvisesGossipPort) {
+    for (const char* at : {"10.0.0.1:7373", "10.0.0.1:8300", "10.0.0.1:8400", "10.0.0.1:4647"}) {
+        ScriptedPeer peer;
+        peer.stream = [](const auto&) { return StreamResponse{{}, true, {}}; };
+        const auto finding = diagnoseAt(peer, at);
+        expectComplete(finding, CauseCode::RpcPort);
+        EXPECT_TRUE(mentions(finding->advice.english(), "gossip port"));
+    }
+}
+
+TEST(EndpointDiagnosis, MemberOnRpcPortIsHealthy) {
+    ScriptedPeer peer;
+    FakeMember member;
+    member.table[0].address = "10.0.0.1:7373";
+    member.attachTo(peer);
+    expectComplete(diagnoseAt(peer, "10.0.0.1:7373"), kHealthy);
+}
+
+TEST(EndpointDiagnosis, FindsAcceptedSecondaryKey) {
+    ScriptedPeer peer(
+        {}, test::securityWith({test::testKey('x'), test::testKey('y'), test::testKey('k')}));
+    FakeMember member;
+    member.security = test::securityWith({test::testKey('k')});
+    member.attachTo(peer);
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, CauseCode::KeyOrder);
+    EXPECT_TRUE(mentions(finding->text.english(), "'a' reads only key 3"))
+        << finding->text.english();
+}
+
+/// Several members, each at an address of its own or all behind one.
+struct Members {
+    std::vector<FakeMember> all;
+
+    void add(const std::string& name) {
+        all.emplace_back();
+        all.back().name = name;
+    }
+    /// Everybody lists everybody, at these addresses in turn.
+    void list(const std::vector<std::string>& addresses) {
+        std::vector<FakeMember::Entry> table;
+        for (std::size_t i = 0; i < all.size(); ++i) {
+            table.push_back({all[i].name, addresses[i]});
+        }
+        for (FakeMember& item : all) {
+            item.table = table;
+        }
+    }
+};
+
+TEST(EndpointDiagnosis, ReportsSwappedAddresses) {
+    ScriptedPeer peer;
+    Members members;
+    members.add("a");
+    members.add("b");
+    members.list({"10.0.0.2:7946", "10.0.0.1:7946"});
+    const auto at = [&](const base::Endpoint& to) -> FakeMember& {
+        return members.all[to.toString() == kAddress ? 0 : 1];
+    };
+    peer.stream = [&](const base::Bytes& request) { return at(peer.lastDialed).stream(request); };
+    peer.datagram = [&](const auto& to, const base::Bytes& bytes) {
+        return at(to).datagram(bytes);
+    };
+    for (const char* expected : {"", "a", "b"}) {
+        peer.events.clear();
+        const auto finding = diagnoseAt(peer, kAddress, expected);
+        expectComplete(finding, CauseCode::SwappedAddresses);
+        EXPECT_EQ(finding->node, "a");
+        EXPECT_TRUE(mentions(finding->advice.english(), "Swap")) << finding->advice.english();
+    }
+}
+
+/// Each new stream leads to the next of three members.
+std::optional<EndpointDiagnosis> diagnoseBehindBalancer(const std::vector<std::string>& addresses) {
+    ScriptedPeer peer;
+    Members members;
+    for (const char* name : {"a", "b", "c"}) {
+        members.add(name);
+    }
+    members.list(addresses);
+    peer.stream = [&](const base::Bytes& request) {
+        return members.all[peer.streams % members.all.size()].stream(request);
+    };
+    return diagnoseAt(peer);
+}
+
+TEST(EndpointDiagnosis, DetectsLoadBalancer) {
+    expectComplete(diagnoseBehindBalancer({"10.0.1.1:7946", "10.0.1.2:7946", "10.0.1.3:7946"}),
+                   CauseCode::LoadBalancer);
+}
+
+TEST(EndpointDiagnosis, NamesMembersWithDuplicateAddress) {
+    const auto finding = diagnoseBehindBalancer({kAddress, kAddress, "10.0.1.3:7946"});
+    expectComplete(finding, CauseCode::DuplicateAddress);
+    EXPECT_TRUE(mentions(finding->text.english(), "'a'") &&
+                mentions(finding->text.english(), "'b'"))
+        << finding->text.english();
+}
+
+TEST(EndpointDiagnosis, ForwardedPortIsHealthy) {
+    ScriptedPeer peer;
+    Members members;
+    for (const char* name : {"b", "c", "a"}) {
+        members.add(name);
+    }
+    members.list({"10.0.1.1:7946", "10.0.1.2:7946", "10.0.1.3:7946"});
+    members.all.back().attachTo(peer);
+    const auto finding = diagnoseAt(peer);
+    expectComplete(finding, kHealthy);
+    EXPECT_EQ(finding->node, "a");
+}
+
+/// The same verdicts from a node as it is, with no script.
+std::optional<CauseCode> diagnoseRealNode(test::HostConfig plan, wire::Security local) {
+    test::VirtualNetwork network;
+    plan.name = "real";
+    plan.address = base::Endpoint::parse(kAddress);
+    test::Host& host = network.add(plan);
+    ScriptedPeer peer({}, std::move(local));
+    const base::Endpoint localAddress = *base::Endpoint::parse("192.0.2.1:7946");
+    peer.stream = [&](const base::Bytes& request) {
+        if (request == base::Bytes{0xf4, 0x01, 0x01}) {
+            return StreamResponse{{}, true, {}};
+        }
+        const bool labelOnly =
+            request.front() == 0xf4 && (request.size() < 2 || request.size() == 2u + request[1]);
+        return labelOnly ? StreamResponse{}
+                         : StreamResponse{network.exchange(host, localAddress, request), true, {}};
+    };
+    peer.datagram = [&](const auto&, const base::Bytes& bytes) {
+        std::vector<base::Bytes> back;
+        network.onPacket = [&](const base::Endpoint&, const base::Endpoint& to,
+                               base::BytesView sent) {
+            if (to == localAddress) {
+                back.push_back(base::toBytes(sent));
+            }
+        };
+        network.inject(host, localAddress, bytes);
+        network.onPacket = nullptr;
+        return back;
+    };
+    const auto finding = diagnoseAt(peer, kAddress, "real");
+    EXPECT_EQ(host.node->liveCount(), 1u) << "the node never learns of us";
+    return finding ? finding->cause : CauseCode::Unreachable;
+}
+
+TEST(EndpointDiagnosis, DiagnosesRealNodes) {
+    test::HostConfig plain;
+    test::HostConfig encrypted;
+    encrypted.keys = {test::testKey('k')};
+    test::HostConfig labeled;
+    labeled.label = "eu";
+    EXPECT_EQ(diagnoseRealNode(plain, {}), kHealthy);
+    EXPECT_EQ(diagnoseRealNode(encrypted, test::securityWith({test::testKey('k')})), kHealthy);
+    EXPECT_EQ(diagnoseRealNode(encrypted, {}), CauseCode::NoKey);
+    EXPECT_EQ(diagnoseRealNode(encrypted, test::securityWith({test::testKey('x')})),
+              CauseCode::WrongKey);
+    EXPECT_EQ(diagnoseRealNode(plain, test::securityWith({test::testKey('x')})),
+              CauseCode::NotEncrypted);
+    EXPECT_EQ(diagnoseRealNode(labeled, {}), CauseCode::Label);
+    EXPECT_EQ(diagnoseRealNode(labeled, test::securityWith({}, "us")), CauseCode::Label);
+    EXPECT_EQ(diagnoseRealNode(plain, test::securityWith({}, "us")), CauseCode::Label);
+    EXPECT_EQ(diagnoseRealNode(labeled, test::securityWith({}, "eu")), kHealthy);
+}
+
+/// Of a simulated host, after `harm`.
+std::optional<CauseCode> diagnoseSimulatedHost(
+    const std::function<void(sim::Cluster&)>& injectFault) {
+    test::PolledCluster polled(test::convergedCluster(3));
+    injectFault(polled.cluster);
+    polled.run(poller::CheckEndpoint{polled.addressOf(sim::HostId{2}), ""});
+    const auto results = polled.all<poller::EndpointChecked>();
+    EXPECT_EQ(results.size(), 1u);
+    return results.empty() ? CauseCode::Unreachable : diagnoseEndpoint(*results[0].result).cause;
+}
+
+TEST(EndpointDiagnosis, DiagnosesSimulatedHosts) {
+    const sim::HostId host{2};
+    EXPECT_EQ(diagnoseSimulatedHost([](sim::Cluster&) {}), kHealthy);
+    EXPECT_EQ(diagnoseSimulatedHost(
+                  [&](sim::Cluster& cluster) { EXPECT_TRUE(cluster.apply(sim::Kill{host})); }),
+              CauseCode::NothingListens);
+    EXPECT_EQ(diagnoseSimulatedHost(
+                  [&](sim::Cluster& cluster) { EXPECT_TRUE(cluster.apply(sim::Pause{host})); }),
+              CauseCode::Hung);
+}
+
+}  // namespace
+}  // namespace swimscope::diagnosis

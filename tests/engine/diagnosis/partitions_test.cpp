@@ -1,0 +1,163 @@
+#include "engine/diagnosis/state/partitions.h"
+
+#include <gtest/gtest.h>
+
+#include "tests/support/analyzer_fixture.h"
+
+namespace swimscope::diagnosis {
+namespace {
+
+using namespace std::chrono_literals;
+using test::AnalyzerFixture;
+using test::memberNames;
+using test::ViewBuilder;
+
+std::vector<std::string> concat(std::vector<std::string> a, const std::vector<std::string>& b) {
+    a.insert(a.end(), b.begin(), b.end());
+    return a;
+}
+
+/// Each of `mine` holds itself and its like alive and `theirs` as given.
+void addGroupViews(AnalyzerFixture& scenario, const std::vector<std::string>& group,
+                   const std::vector<std::string>& otherGroup, poller::ReportedState state) {
+    for (const std::string& observer : group) {
+        ViewBuilder view(observer);
+        for (const std::string& member : group) {
+            view.alive(member);
+        }
+        for (const std::string& member : otherGroup) {
+            view.row(member, state, 1);
+        }
+        scenario.feedView(view);
+    }
+}
+
+TEST(Partitions, DetectsTwoGroups) {
+    AnalyzerFixture scenario;
+    const auto left = memberNames("a", 3);
+    const auto right = memberNames("b", 2);
+    addGroupViews(scenario, left, right, poller::ReportedState::Dead);
+    addGroupViews(scenario, right, left, poller::ReportedState::Dead);
+    EXPECT_EQ(scenario.text(CauseCode::Partition),
+              "split in two: a-01, a-02 and a-03 | b-01 and b-02");
+    const Finding* finding = scenario.find(CauseCode::Partition);
+    EXPECT_EQ(finding->severity, Severity::Critical);
+    EXPECT_EQ(finding->nodes, concat(right, left));
+    EXPECT_EQ(finding->evidence[0].english(), "a-01, a-02 and a-03 say of the others: dead (6)");
+    // What the split explains is not told member by member.
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(Partitions, LargePartitionIsOneFinding) {
+    AnalyzerFixture scenario;
+    const auto left = memberNames("a", 300);
+    const auto right = memberNames("b", 300);
+    addGroupViews(scenario, left, right, poller::ReportedState::Dead);
+    addGroupViews(scenario, right, left, poller::ReportedState::Dead);
+    EXPECT_EQ(scenario.count(CauseCode::Partition), 1u);
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(Partitions, MutualSuspicionIsEnough) {
+    AnalyzerFixture scenario;
+    addGroupViews(scenario, memberNames("a", 2), memberNames("b", 2),
+                  poller::ReportedState::Suspect);
+    addGroupViews(scenario, memberNames("b", 2), memberNames("a", 2),
+                  poller::ReportedState::Suspect);
+    EXPECT_EQ(scenario.count(CauseCode::Partition), 1u);
+}
+
+TEST(Partitions, DeadMemberIsNotAGroup) {
+    AnalyzerFixture scenario;
+    auto all = memberNames("a", 4);
+    scenario.pollAll(all);
+    // Its last answer still holds everybody alive, and it does not answer any more.
+    const auto rest = memberNames("a", 3);
+    scenario.wait(5s).feedNoResponse("a-04", poller::FetchError::TimedOut);
+    scenario.pollAll(rest, [](ViewBuilder& view) { view.dead("a-04"); });
+    EXPECT_EQ(scenario.count(CauseCode::Partition), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 1u);
+}
+
+TEST(Partitions, SuspectedMemberIsNotAGroup) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 4);
+    scenario.pollAll(all, [](ViewBuilder& view) {
+        if (view.build()->observer != "a-04") {
+            view.suspect("a-04");
+        }
+    });
+    EXPECT_EQ(scenario.count(CauseCode::Partition), 0u) << scenario.dump();
+}
+
+TEST(Partitions, NewMemberIsNotAGroup) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 4);
+    scenario.pollAll(memberNames("a", 3));
+    ViewBuilder newcomer("a-04");
+    for (const std::string& member : all) {
+        newcomer.alive(member);
+    }
+    scenario.feedView(newcomer);
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(Partitions, SingleNodeGroupIsReportedAsIsolated) {
+    AnalyzerFixture scenario;
+    const auto rest = memberNames("a", 3);
+    addGroupViews(scenario, rest, {"z"}, poller::ReportedState::Dead);
+    addGroupViews(scenario, {"z"}, rest, poller::ReportedState::Dead);
+    EXPECT_EQ(scenario.text(CauseCode::Isolated),
+              "z is cut off: it and the 3 other observers do not hold each other alive, though all "
+              "of them answer us");
+}
+
+TEST(Partitions, ReportsDisjointMemberLists) {
+    AnalyzerFixture scenario;
+    scenario.pollAll(memberNames("a", 2)).pollAll(memberNames("b", 2));
+    EXPECT_EQ(scenario.text(CauseCode::Partition), "split in two: a-01 and a-02 | b-01 and b-02");
+}
+
+/// As side(), but of the others the first is still held alive.
+void addLaggingGroupViews(AnalyzerFixture& scenario, const std::vector<std::string>& group,
+                          const std::vector<std::string>& otherGroup) {
+    for (const std::string& observer : group) {
+        ViewBuilder view(observer);
+        for (const std::string& member : group) {
+            view.alive(member);
+        }
+        for (const std::string& member : otherGroup) {
+            const bool late = member == otherGroup.front();
+            view.row(member, late ? poller::ReportedState::Alive : poller::ReportedState::Dead, 1);
+        }
+        scenario.feedView(view);
+    }
+}
+
+TEST(Partitions, FewStaleEntriesDoNotHidePartition) {
+    AnalyzerFixture scenario;
+    addGroupViews(scenario, memberNames("a", 5), memberNames("b", 5), poller::ReportedState::Dead);
+    addLaggingGroupViews(scenario, memberNames("b", 5), memberNames("a", 5));
+    EXPECT_EQ(scenario.count(CauseCode::Partition), 1u) << scenario.dump();
+}
+
+TEST(Partitions, DetectsPartitionWhileOneSideLags) {
+    AnalyzerFixture scenario;
+    addGroupViews(scenario, memberNames("a", 4), memberNames("b", 3), poller::ReportedState::Dead);
+    addLaggingGroupViews(scenario, memberNames("b", 3), memberNames("a", 4));
+    EXPECT_EQ(scenario.text(CauseCode::Partition),
+              "split in two: a-01, a-02, a-03 and a-04 | b-01, b-02 and b-03");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(Partitions, ResolvesWhenPartitionHeals) {
+    AnalyzerFixture scenario;
+    addGroupViews(scenario, memberNames("a", 2), memberNames("b", 2), poller::ReportedState::Dead);
+    addGroupViews(scenario, memberNames("b", 2), memberNames("a", 2), poller::ReportedState::Dead);
+    EXPECT_EQ(scenario.count(CauseCode::Partition), 1u);
+    scenario.wait(5s).pollAll(concat(memberNames("a", 2), memberNames("b", 2)));
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+}  // namespace
+}  // namespace swimscope::diagnosis

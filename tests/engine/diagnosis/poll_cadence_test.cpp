@@ -1,0 +1,42 @@
+#include "engine/diagnosis/state/poll_cadence.h"
+
+#include <gtest/gtest.h>
+
+namespace swimscope::diagnosis {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Hundreds of members that cannot be reached make a round long, and whoever answered at its
+/// beginning is still there.
+TEST(PollCadence, SlowRoundExtendsStaleTimeout) {
+    PollCadence cadence;
+    poller::PollProgress progress;
+    progress.interval = 5s;
+    progress.elapsed = 100ms;
+    progress.done = true;
+    cadence.handleProgress(progress);
+    EXPECT_LT(*cadence.staleAfter(), 60s);
+    progress.done = false;
+    progress.elapsed = 60s;
+    cadence.handleProgress(progress);
+    EXPECT_GT(*cadence.staleAfter(), 60s);
+}
+
+TEST(PollCadence, KeepsIdleTimeoutUntilNextRoundCompletes) {
+    PollCadence cadence;
+    poller::PollProgress progress;
+    progress.interval = 30s;
+    progress.done = true;
+    cadence.handleProgress(progress);
+    progress.interval = 5s;
+    progress.done = false;
+    cadence.handleProgress(progress);
+    EXPECT_GT(*cadence.staleAfter(), 36s);
+    progress.done = true;
+    cadence.handleProgress(progress);
+    EXPECT_LT(*cadence.staleAfter(), 30s);
+}
+
+}  // namespace
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,30 @@
+#include "engine/poller/member_view.h"
+
+#include <gtest/gtest.h>
+
+namespace swimscope::poller {
+namespace {
+
+ViewRow row(const char* name) {
+    return {wire::Identity::create({name}), 1, ReportedState::Alive};
+}
+
+TEST(MemberView, FindsRowByExactName) {
+    MemberView view;
+    view.rows.edit() = {row("a"), row("b-1"), row("b-2")};
+    ASSERT_NE(view.find("b-1"), nullptr);
+    EXPECT_EQ(view.find("b-1")->name(), "b-1");
+    EXPECT_EQ(view.find("b"), nullptr);
+    EXPECT_EQ(view.find("c"), nullptr);
+}
+
+TEST(MemberView, StateNamesMatchMemberlist) {
+    EXPECT_STREQ(reportedStateName(ReportedState::Alive), "alive");
+    EXPECT_STREQ(reportedStateName(ReportedState::Suspect), "suspect");
+    EXPECT_STREQ(reportedStateName(ReportedState::Dead), "dead");
+    EXPECT_STREQ(reportedStateName(ReportedState::Left), "left");
+    EXPECT_STREQ(reportedStateName(ReportedState::Unknown), "unknown");
+}
+
+}  // namespace
+}  // namespace swimscope::poller

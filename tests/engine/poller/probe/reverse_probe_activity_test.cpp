@@ -1,0 +1,116 @@
+#include "engine/poller/probe/reverse_probe_activity.h"
+
+#include <algorithm>
+#include <set>
+
+#include <gtest/gtest.h>
+
+#include "tests/support/polled_cluster.h"
+
+namespace swimscope::poller {
+namespace {
+
+using namespace std::chrono_literals;
+using test::convergedCluster;
+using test::PolledCluster;
+
+PollerOptions reverseProbeOptions() {
+    PollerOptions options;
+    options.self = test::kPollerAddress;
+    return options;
+}
+
+PollerCommandId startReverseProbes(PolledCluster& polled) {
+    polled.run(FetchMembers{polled.addressOf(sim::HostId{1})});
+    return polled.command(RunReverseProbes{2s});
+}
+
+TEST(ReverseProbe, ReportsNameAddressAndProbeRate) {
+    PolledCluster polled(convergedCluster(4), reverseProbeOptions());
+    startReverseProbes(polled);
+    polled.cluster.runFor(30s);
+    std::set<std::string> names;
+    for (const ReverseProbeReceived& probe : polled.all<ReverseProbeReceived>()) {
+        names.insert(probe.node);
+        EXPECT_EQ(probe.advertisedName, probe.node);
+        EXPECT_EQ(probe.advertisedAddress, probe.source);
+        EXPECT_FALSE(probe.restarted);
+        ASSERT_TRUE(probe.probeTimeout);
+        EXPECT_NEAR(base::toMilliseconds(*probe.probeTimeout), 500, 5) << "of the LAN profile";
+    }
+    EXPECT_EQ(names.size(), 4u);
+    const auto last = polled.all<ReverseProbeReceived>().back();
+    ASSERT_TRUE(last.probeCount);
+    EXPECT_GE(last.probeCount->perSecond(), 0.4);
+    EXPECT_LE(last.probeCount->perSecond(), 1.6);
+}
+
+TEST(ReverseProbe, ExcludesRequestedPingsFromProbeRate) {
+    PolledCluster polled(convergedCluster(3), reverseProbeOptions());
+    startReverseProbes(polled);
+    polled.command(MeasureConnectivity{1s});
+    polled.cluster.runFor(40s);
+    double sum = 0;
+    double count = 0;
+    for (const ReverseProbeReceived& probe : polled.all<ReverseProbeReceived>()) {
+        sum += probe.probeCount ? probe.probeCount->perSecond() : 0;
+        count += probe.probeCount ? 1 : 0;
+    }
+    ASSERT_GT(count, 5);
+    EXPECT_GE(sum / count, 0.7);
+    EXPECT_LE(sum / count, 1.3) << "one probe a second in the LAN profile";
+}
+
+TEST(ReverseProbe, DetectsRestart) {
+    PolledCluster polled(convergedCluster(3), reverseProbeOptions());
+    startReverseProbes(polled);
+    polled.cluster.runFor(30s);
+    ASSERT_TRUE(polled.cluster.apply(sim::Kill{sim::HostId{2}}));
+    ASSERT_TRUE(polled.cluster.apply(sim::Restart{sim::HostId{2}, false, {}}));
+    const std::string name = sim::defaultHostName(sim::HostId{2});
+    EXPECT_TRUE(polled.cluster.runUntil(
+        [&] {
+            const auto all = polled.all<ReverseProbeReceived>();
+            return std::any_of(all.begin(), all.end(), [&](const ReverseProbeReceived& probe) {
+                return probe.node == name && probe.restarted;
+            });
+        },
+        30s));
+}
+
+TEST(ReverseProbe, FailsWithoutLocalAddress) {
+    PolledCluster polled(convergedCluster(3));
+    const auto result = polled.run(RunReverseProbes{});
+    ASSERT_TRUE(result);
+    EXPECT_FALSE(result->ok);
+    EXPECT_NE(result->text.find("address"), std::string::npos);
+}
+
+TEST(ReverseProbe, WarnsOnceIfNoPingArrives) {
+    PollerOptions options;
+    options.self = *base::Endpoint::parse("198.51.100.7:7946");
+    PolledCluster polled(convergedCluster(3), options);
+    const PollerCommandId id = startReverseProbes(polled);
+    polled.cluster.runFor(60s);
+    EXPECT_TRUE(polled.all<ReverseProbeReceived>().empty());
+    const auto results = polled.all<PollerResult>();
+    EXPECT_EQ(std::count_if(results.begin(), results.end(),
+                            [&](const PollerResult& result) {
+                                return result.id == id && !result.final && !result.ok;
+                            }),
+              1);
+}
+
+TEST(ReverseProbe, IgnoresUnrelatedPings) {
+    PollerContext context(reverseProbeOptions(), wire::Security{}, /*seed=*/1);
+    ReverseProbeActivity activity(context);
+    wire::Ping ping;
+    ping.node = "somebody";
+    EXPECT_FALSE(activity.handlePing({}, {}, ping));
+    ping.node = "swimscope-pulse-12";
+    EXPECT_TRUE(activity.handlePing({}, {}, ping));
+    EXPECT_TRUE(context.events.empty());
+}
+
+}  // namespace
+}  // namespace swimscope::poller

@@ -1,0 +1,100 @@
+#include "engine/poller/sender.h"
+
+#include <gtest/gtest.h>
+
+#include "engine/wire/message_codec.h"
+#include "engine/wire/stream_codec.h"
+
+namespace swimscope::poller {
+namespace {
+
+const base::Endpoint kPeer{base::IpAddress::v4(127, 0, 0, 1), 7946};
+
+TEST(Sender, EncodesEmptyPushPull) {
+    wire::Security plain;
+    Sender sender(plain, /*compression=*/false, /*seed=*/1);
+    const auto id = sender.open(kPeer, std::chrono::seconds(1));
+    sender.label(id);
+    sender.emptyPushPull(id);
+    std::vector<io::Action> actions;
+    sender.takeActions(actions);
+    ASSERT_EQ(actions.size(), 2u);
+    const auto& sent = std::get<io::SendOnStream>(actions[1]);
+    EXPECT_EQ(base::toHex(sent.bytes),
+              "0683a44a6f696ec2a54e6f64657300ac557365725374617465"
+              "4c656e00");
+}
+
+TEST(Sender, SendsLabelHeaderFirst) {
+    wire::Security labeled;
+    labeled.label = "eu";
+    Sender sender(labeled, /*compression=*/false, /*seed=*/1);
+    const auto id = sender.open(kPeer, std::chrono::seconds(1));
+    sender.label(id);
+    std::vector<io::Action> actions;
+    sender.takeActions(actions);
+    ASSERT_EQ(actions.size(), 2u);
+    EXPECT_EQ(base::toHex(std::get<io::SendOnStream>(actions[1]).bytes), "f4026575");
+}
+
+TEST(Sender, IncrementsSeqNoAndCountsTraffic) {
+    wire::Security plain;
+    Sender sender(plain, /*compression=*/false, /*seed=*/7);
+    const std::uint32_t first = sender.nextSeqNo();
+    EXPECT_NE(first, 0u);
+    EXPECT_EQ(sender.nextSeqNo(), first + 1);
+    sender.ping(kPeer, first, "a");
+    sender.indirectPing(kPeer, first + 1, kPeer, "b");
+    EXPECT_EQ(sender.datagrams(), 2u);
+    std::vector<io::Action> actions;
+    sender.takeActions(actions);
+    ASSERT_EQ(actions.size(), 2u);
+    EXPECT_EQ(std::get<io::SendDatagram>(actions[0]).bytes.size() +
+                  std::get<io::SendDatagram>(actions[1]).bytes.size(),
+              sender.bytes());
+}
+
+TEST(Sender, PingCanSetReplyAddress) {
+    wire::Security plain;
+    Sender sender(plain, /*compression=*/false, /*seed=*/1);
+    const base::Endpoint other{base::IpAddress::v4(10, 0, 0, 2), 7947};
+    sender.pingWithReplyTo(kPeer, 5, "b", other, "a");
+    std::vector<io::Action> actions;
+    sender.takeActions(actions);
+    ASSERT_EQ(actions.size(), 1u);
+    const auto& sent = std::get<io::SendDatagram>(actions[0]);
+    EXPECT_EQ(sent.to, kPeer);
+    wire::Scratch scratch;
+    const auto ping = wire::decodePing(base::BytesView(sent.bytes).subspan(1), scratch);
+    ASSERT_TRUE(ping);
+    EXPECT_EQ(ping->seqNo, 5u);
+    EXPECT_EQ(ping->node, "b");
+    EXPECT_TRUE(other.ip.hasBytes(ping->sourceAddr));
+    EXPECT_EQ(ping->sourcePort, 7947);
+    EXPECT_EQ(ping->sourceNode, "a");
+}
+
+TEST(Sender, EncodesEndpointCheckBytes) {
+    wire::Security plain;
+    Sender sender(plain, /*compression=*/false, /*seed=*/1);
+    sender.dskitStream({1});
+    sender.lineTerminators({1});
+    sender.tlsHello({1});
+    sender.labelPrefix({1});
+    sender.labelSuffix({1});
+    std::vector<io::Action> actions;
+    sender.takeActions(actions);
+    ASSERT_EQ(actions.size(), 5u);
+    EXPECT_EQ(base::toHex(std::get<io::SendOnStream>(actions[0]).bytes), "02");
+    EXPECT_EQ(base::toHex(std::get<io::SendOnStream>(actions[1]).bytes), "0d0a0d0a");
+    EXPECT_EQ(base::toHex(std::get<io::SendOnStream>(actions[3]).bytes), "f4");
+    EXPECT_EQ(base::toHex(std::get<io::SendOnStream>(actions[4]).bytes), "0101");
+    const base::Bytes& hello = std::get<io::SendOnStream>(actions[2]).bytes;
+    ASSERT_GT(hello.size(), 9u);
+    EXPECT_EQ(hello[0], 0x16);
+    EXPECT_EQ(hello.size(), 5u + hello[4]) << "the record says how long it is";
+    EXPECT_EQ(hello.size(), 9u + hello[8]) << "the message says how long it is";
+}
+
+}  // namespace
+}  // namespace swimscope::poller

@@ -1,0 +1,42 @@
+#include "engine/session/event_deduplicator.h"
+
+#include <gtest/gtest.h>
+
+namespace swimscope::session {
+namespace {
+
+apps::UserEvent event(const std::string& name, std::uint64_t lamport, bool past) {
+    apps::UserEvent event;
+    event.name = name;
+    event.payload = base::toBytes("v1");
+    event.lamport = lamport;
+    event.historical = past;
+    return event;
+}
+
+TEST(UserEventDeduplicator, ReportsReplayedEventOnce) {
+    UserEventDeduplicator dedup;
+    EXPECT_TRUE(dedup.add(event("deploy", 3, /*past=*/true)));
+    EXPECT_TRUE(dedup.add(event("deploy", 4, /*past=*/false)));
+    EXPECT_FALSE(dedup.add(event("deploy", 3, /*past=*/true))) << "we have joined again";
+    EXPECT_FALSE(dedup.add(event("deploy", 4, /*past=*/true))) << "we heard it ourselves";
+    EXPECT_TRUE(dedup.add(event("deploy", 5, /*past=*/true))) << "sent while we were away";
+}
+
+TEST(UserEventDeduplicator, IgnoresReplayOfOwnEvent) {
+    UserEventDeduplicator dedup;
+    dedup.recordSent("deploy", base::asBytes("v1"));
+    EXPECT_TRUE(dedup.add(event("restart", 3, /*past=*/true)));
+    EXPECT_FALSE(dedup.add(event("deploy", 4, /*past=*/true)));
+    EXPECT_FALSE(dedup.add(event("deploy", 4, /*past=*/true))) << "nor when we join once more";
+    EXPECT_TRUE(dedup.add(event("deploy", 5, /*past=*/true))) << "another one said it too";
+}
+
+TEST(UserEventDeduplicator, AlwaysReportsLiveEvent) {
+    UserEventDeduplicator dedup;
+    EXPECT_TRUE(dedup.add(event("deploy", 3, /*past=*/true)));
+    EXPECT_TRUE(dedup.add(event("deploy", 3, /*past=*/false)));
+}
+
+}  // namespace
+}  // namespace swimscope::session

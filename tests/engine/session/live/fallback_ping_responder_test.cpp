@@ -1,0 +1,100 @@
+#include "engine/session/live/fallback_ping_responder.h"
+
+#include <array>
+
+#include <gtest/gtest.h>
+
+#include "engine/net/asio_address.h"
+#include "engine/net/bound_socket.h"
+#include "engine/net/sockets.h"
+#include "engine/session/limits.h"
+#include "engine/session/settings.h"
+#include "engine/wire/message_codec.h"
+#include "tests/support/packet_recorder.h"
+
+namespace swimscope::session {
+namespace {
+
+/// A node whose engine thread does not run, with a peer that pings it.
+struct BusyNode {
+    explicit BusyNode(FallbackPingResponder::Node node) {
+        responder = std::make_unique<FallbackPingResponder>(
+            loop, localSockets->bound().front().udp.native_handle(), std::move(node), security,
+            [this](const base::Endpoint& from, base::BytesView bytes) {
+                EXPECT_EQ(from, peerSockets->local());
+                forwarded.push_back(base::toBytes(bytes));
+                if (forwarded.size() == sent) {
+                    loop.stop();
+                }
+            });
+    }
+
+    void send(const base::Bytes& message) {
+        ++sent;
+        const base::BytesView view(message);
+        const base::Bytes packet = wire::encodePacket({&view, 1}, security, {});
+        const auto address = net::toAsio(localSockets->local().ip);
+        peer().send_to(asio::buffer(packet), {*address, localSockets->local().port});
+    }
+    void ping(std::uint32_t seqNo, std::string_view node, std::string_view from = {}) {
+        wire::Ping ping;
+        ping.seqNo = seqNo;
+        ping.node = node;
+        ping.sourceNode = from;
+        send(wire::encoded(ping));
+    }
+    /// Waits for the next datagram to the peer.
+    std::uint32_t ackedSeqNo() {
+        std::array<std::uint8_t, 2048> buffer{};
+        const std::size_t size = peer().receive(asio::buffer(buffer));
+        const auto seen = test::decodePacket({buffer.begin(), buffer.begin() + size}, security);
+        wire::Scratch scratch;
+        const auto ack =
+            wire::decodeAck(base::BytesView(seen.messages.at(0)).subspan(/*type=*/1), scratch);
+        return ack ? ack->seqNo : 0;
+    }
+    asio::ip::udp::socket& peer() { return peerSockets->bound().front().udp; }
+
+    net::Loop loop;
+    const wire::Security security = *makeSecurity({base::Bytes(32, 'a')}, "label");
+    const base::Endpoint anyPort{base::IpAddress::v4(127, 0, 0, 1), 0};
+    const std::unique_ptr<net::Sockets> localSockets = *net::Sockets::bind(loop, anyPort);
+    const std::unique_ptr<net::Sockets> peerSockets = *net::Sockets::bind(loop, anyPort);
+    std::size_t sent = 0;
+    std::vector<base::Bytes> forwarded;
+    std::unique_ptr<FallbackPingResponder> responder;
+};
+
+TEST(FallbackPingResponder, AcksPingsAndForwardsAllPackets) {
+    BusyNode node({"busy"});
+    node.send({/*user=*/8, 'x'});
+    node.ping(7, "busy");
+    EXPECT_EQ(node.ackedSeqNo(), 7u);
+    node.ping(8, "");
+    EXPECT_EQ(node.ackedSeqNo(), 8u);
+    node.loop.run();
+    EXPECT_EQ(node.forwarded.size(), 3u);
+}
+
+TEST(FallbackPingResponder, AcksQueuedPingsAfterSleep) {
+    BusyNode node({"busy"});
+    for (std::uint32_t seqNo = 1; seqNo <= 3; ++seqNo) {
+        node.responder->sleepFor(std::chrono::hours(1));
+        node.ping(seqNo, "busy");
+        node.responder->sleepFor(2 * kEngineStallThreshold);
+        EXPECT_EQ(node.ackedSeqNo(), seqNo);
+    }
+    // Nor does a rest keep it from ending.
+    node.responder->sleepFor(std::chrono::hours(1));
+}
+
+TEST(FallbackPingResponder, IgnoresPingsThatNodeWouldIgnore) {
+    BusyNode node({"busy", /*namesRequired=*/true});
+    node.ping(1, "other", "peer");
+    node.ping(2, "busy");
+    node.ping(3, "busy", "peer");
+    EXPECT_EQ(node.ackedSeqNo(), 3u);
+}
+
+}  // namespace
+}  // namespace swimscope::session

@@ -1,0 +1,358 @@
+#include <algorithm>
+
+#include <gtest/gtest.h>
+
+#include "engine/apps/app_protocol.h"
+#include "tests/engine/session/live/session_harness.h"
+#include "tests/support/loopback_address.h"
+
+namespace swimscope::session {
+namespace {
+
+LiveSettings withSeed(LiveSettings settings, SessionHarness& other) {
+    settings.seeds = {addressOf(other)};
+    return settings;
+}
+
+bool isText(const apps::AppMessage& message, std::string_view text) {
+    return base::asText(message.bytes) == text;
+}
+
+/// Two members that know each other.
+struct Pair {
+    explicit Pair(LiveSettings one = memberSettings("one"),
+                  LiveSettings two = memberSettings("two"))
+        : a(std::move(one)), b(withSeed(std::move(two), a)) {
+        EXPECT_TRUE(a.awaitNode<swim::Joined>("two"));
+        EXPECT_TRUE(b.awaitNode<swim::Joined>("one"));
+    }
+    SessionHarness a;
+    SessionHarness b;
+};
+
+TEST(JoinSession, ReportsIdentityOnStart) {
+    LiveSettings settings = memberSettings("solo");
+    settings.label = "blue";
+    SessionHarness session(settings);
+    const auto* started = session.awaitEvent<events::SessionStarted>();
+    ASSERT_TRUE(started);
+    EXPECT_EQ(started->name, "solo");
+    EXPECT_EQ(started->app, "plain");
+    EXPECT_EQ(started->label, "blue");
+    EXPECT_FALSE(started->encrypted);
+    EXPECT_NE(started->address.port, 0);
+    EXPECT_TRUE(session.awaitNode<swim::Joined>("solo"));
+}
+
+TEST(JoinSession, TwoNodesJoinEachOther) {
+    Pair pair;
+}
+
+TEST(JoinSession, BacksOffOnlyWhileHealthy) {
+    using namespace std::chrono_literals;
+    LiveSettings settings = memberSettings("one");
+    settings.pollInterval = 100ms;
+    settings.idleBackoff = true;
+    // With metadata of their own they do not pass for Swimscopes, which are never a finding.
+    const auto other = [](const std::string& name) {
+        LiveSettings result = memberSettings(name);
+        result.meta = base::toBytes("other");
+        return result;
+    };
+    Pair pair(settings, other("two"));
+    const auto isBackedOff = [](const poller::PollProgress& round) {
+        return round.interval == 600ms;
+    };
+    ASSERT_TRUE(pair.a.awaitEvent<poller::PollProgress>(isBackedOff));
+    // It changes no table any more once it has joined, and answers.
+    SessionHarness similar(withSeed(other("Two"), pair.a));
+    ASSERT_TRUE(pair.a.awaitEvent<events::StatusUpdated>([](const events::StatusUpdated& update) {
+        return update.status->headline.severity == diagnosis::Severity::Warning;
+    }));
+    int inARow = 0;
+    pair.a.clearEvents();
+    EXPECT_TRUE(pair.a.awaitEvent<poller::PollProgress>([&](const poller::PollProgress& round) {
+        inARow = round.interval == 100ms ? inARow + (round.done ? 1 : 0) : 0;
+        return inARow == 10;
+    }));
+    similar.end();
+    pair.a.clearEvents();
+    EXPECT_TRUE(pair.a.awaitEvent<poller::PollProgress>(isBackedOff));
+}
+
+TEST(JoinSession, StoppedPollingDoesNotResumeOnGossip) {
+    using namespace std::chrono_literals;
+    LiveSettings settings = memberSettings("one");
+    settings.pollInterval = 100ms;
+    settings.idleBackoff = true;
+    Pair pair(settings);
+    ASSERT_TRUE(pair.a.awaitEvent<poller::PollProgress>(
+        [](const poller::PollProgress& round) { return round.interval == 600ms; }));
+    ASSERT_TRUE(pair.a.execute(poller::PollerCommand(poller::StopPolling{})).ok);
+    pair.a.clearEvents();
+    pair.b.submit(SetMetaCommand{base::toBytes("news")});
+    ASSERT_TRUE(pair.a.awaitNode<swim::Updated>("two"));
+    ASSERT_TRUE(pair.a.execute(PingCommand{"two"}).ok);
+    EXPECT_TRUE(std::ranges::none_of(pair.a.reports, SessionHarness::find<poller::PollProgress>));
+}
+
+TEST(JoinSession, ReportsEveryProbeInOrderWhileIdle) {
+    LiveSettings settings = memberSettings("one");
+    settings.pollInterval = std::chrono::milliseconds(500);
+    settings.idleBackoff = true;
+    Pair pair(settings);
+    // Most of these come during the rest.
+    std::size_t probes = 0;
+    ASSERT_TRUE(
+        pair.a.awaitEvent<swim::ProbeAnswered>([&](const auto&) { return ++probes == 12; }));
+    pair.a.submit(HealthCommand{});
+    const auto* metrics = pair.a.awaitEvent<events::NodeMetrics>(
+        [](const events::NodeMetrics& event) { return event.id != 0; });
+    ASSERT_TRUE(metrics);
+    const std::uint64_t begun = metrics->counters->probes;
+    auto& reports = pair.a.reports;
+    // A status takes the place of one that waits.
+    std::erase_if(reports, SessionHarness::find<events::StatusUpdated>);
+    const auto ended = std::count_if(reports.begin(), reports.end(), [](const auto& report) {
+        return SessionHarness::find<swim::ProbeAnswered>(report) ||
+               SessionHarness::find<swim::ProbeFailed>(report);
+    });
+    // One may be under way.
+    EXPECT_GE(static_cast<std::uint64_t>(ended) + 1, begun);
+    EXPECT_TRUE(std::ranges::is_sorted(reports, {}, &events::EventRecord::instant));
+}
+
+TEST(JoinSession, JoinsOverIpv6) {
+    LiveSettings one = memberSettings("one");
+    one.bind = "[::1]:0";
+    LiveSettings two = memberSettings("two");
+    two.bind = "[::1]:0";
+    Pair pair(one, two);
+    EXPECT_TRUE(pair.a.execute(PingCommand{"two"}).ok);
+    EXPECT_TRUE(pair.b.execute(SendCommand{"one", base::toBytes("hello")}).ok);
+}
+
+TEST(JoinSession, ListensOnSeveralAddresses) {
+    LiveSettings one = memberSettings("one");
+    one.bind += ", 127.0.0.3:0";
+    SessionHarness a(one);
+    ASSERT_EQ(a.error, "");
+    const auto port = a.awaitEvent<events::SessionStarted>()->address.port;
+    LiveSettings two = memberSettings("two");
+    two.seeds = {"127.0.0.3:" + std::to_string(port)};
+    SessionHarness b(two);
+    EXPECT_TRUE(a.awaitNode<swim::Joined>("two"));
+    EXPECT_TRUE(b.awaitNode<swim::Joined>("one"));
+    EXPECT_TRUE(a.execute(PingCommand{"two"}).ok);
+    EXPECT_TRUE(b.execute(PingCommand{"one"}).ok);
+}
+
+TEST(JoinSession, EnforcesAllowList) {
+    LiveSettings one = memberSettings("one");
+    one.allow = {test::loopbackHost(1) + "/32"};
+    SessionHarness a(one);
+    LiveSettings two = withSeed(memberSettings("two"), a);
+    two.bind = test::anyPort(2);
+    SessionHarness b(two);
+    ASSERT_TRUE(a.awaitEvent<swim::Rejected>([](const swim::Rejected& r) {
+        return r.reason.find(test::loopbackHost(2) + " is not an allowed address") !=
+               std::string::npos;
+    }));
+    EXPECT_EQ(a.execute(MembersCommand{}).text, "1 member: 1 alive");
+    one = memberSettings("three");
+    one.allow = {"10.0.0.0/8"};
+    EXPECT_NE(SessionHarness(one).error.find("not in the list of allowed"), std::string::npos);
+}
+
+TEST(JoinSession, DeliversReliableBestEffortAndBroadcastMessages) {
+    Pair pair;
+    EXPECT_TRUE(pair.a.execute(SendCommand{"two", base::toBytes("by stream")}).ok);
+    const auto* first =
+        pair.b.awaitEvent<apps::AppMessage>([](const auto& m) { return isText(m, "by stream"); });
+    ASSERT_TRUE(first);
+    EXPECT_FALSE(first->hasEnvelope);
+    EXPECT_EQ(first->via, swim::Via::Stream);
+
+    EXPECT_TRUE(
+        pair.b.execute(SendCommand{"one", base::toBytes("by packet"), "text/plain", false}).ok);
+    const auto* second =
+        pair.a.awaitEvent<apps::AppMessage>([](const auto& m) { return isText(m, "by packet"); });
+    ASSERT_TRUE(second);
+    EXPECT_EQ(second->via, swim::Via::Packet);
+
+    EXPECT_TRUE(pair.a.execute(BroadcastCommand{base::toBytes("to all")}).ok);
+    EXPECT_TRUE(
+        pair.b.awaitEvent<apps::AppMessage>([](const auto& m) { return isText(m, "to all"); }));
+}
+
+TEST(JoinSession, DeliversOneMegabyteOverTcp) {
+    Pair pair;
+    const base::Bytes payload(1 << 20, 'x');
+    EXPECT_TRUE(pair.a.execute(SendCommand{"two", payload}).ok);
+    EXPECT_TRUE(pair.b.awaitEvent<apps::AppMessage>(
+        [&](const auto& m) { return m.bytes.size() == payload.size(); }));
+}
+
+TEST(JoinSession, AddsTheEnvelopeOnRequest) {
+    Pair pair;
+    EXPECT_TRUE(
+        pair.a.execute(SendCommand{"two", base::toBytes("hello"), "", true, /*envelope=*/true}).ok);
+    const auto* message =
+        pair.b.awaitEvent<apps::AppMessage>([](const auto& m) { return isText(m, "hello"); });
+    ASSERT_TRUE(message);
+    EXPECT_TRUE(message->hasEnvelope);
+    EXPECT_EQ(message->sender, "one");
+}
+
+TEST(JoinSession, PeerSeesGracefulLeave) {
+    Pair pair;
+    EXPECT_TRUE(pair.a.execute(LeaveCommand{}).ok);
+    EXPECT_TRUE(pair.a.awaitEvent<events::SessionEnded>());
+    EXPECT_TRUE(pair.b.awaitNode<swim::Left>("one"));
+    EXPECT_FALSE(pair.a.execute(LeaveCommand{}).ok);
+}
+
+TEST(JoinSession, SeedWithoutPortUsesDefaultPort) {
+    SessionHarness solo(memberSettings("solo"));
+    const swim::CommandResult result = solo.execute(JoinCommand{{"127.0.0.9"}});
+    EXPECT_NE(result.text.find("127.0.0.9:7946"), std::string::npos) << result.text;
+}
+
+TEST(JoinSession, LeavesWhenItIsDestroyed) {
+    Pair pair;
+    pair.a.end();
+    EXPECT_TRUE(pair.b.awaitNode<swim::Left>("one"));
+}
+
+TEST(JoinSession, JoinsAndLeavesWithSerf) {
+    LiveSettings one = memberSettings("one");
+    one.app = "serf";
+    one.tags = {{"role", "web"}};
+    LiveSettings two = memberSettings("two");
+    two.app = "serf";
+    Pair pair(one, two);
+    EXPECT_TRUE(pair.a.execute(UserEventCommand{"deploy", base::toBytes("7")}).ok);
+    const auto* event = pair.b.awaitEvent<apps::UserEvent>();
+    ASSERT_TRUE(event);
+    EXPECT_EQ(event->name, "deploy");
+    EXPECT_TRUE(pair.a.execute(SetTagsCommand{{{"role", "db"}}}).ok);
+    EXPECT_TRUE(pair.b.awaitEvent<swim::Updated>([](const swim::Updated& e) {
+        return apps::readTags(e.member.identity->meta())["role"] == "db";
+    }));
+    pair.a.end();
+    EXPECT_TRUE(pair.b.awaitNode<swim::Left>("one"));
+}
+
+TEST(JoinSession, CommunicatesWithEncryptionAndLabel) {
+    LiveSettings one = memberSettings("one");
+    one.keys = {base::Bytes(16, 7)};
+    one.label = "blue";
+    LiveSettings two = memberSettings("two");
+    two.keys = one.keys;
+    two.label = one.label;
+    Pair pair(one, two);
+    EXPECT_TRUE(pair.a.execute(SendCommand{"two", base::toBytes("secret")}).ok);
+    EXPECT_TRUE(pair.b.awaitEvent<apps::AppMessage>());
+}
+
+TEST(JoinSession, SwitchesToAcceptedKeyWithWarning) {
+    const base::Bytes oldKey(16, 7);
+    const base::Bytes newKey(16, 8);
+    LiveSettings one = memberSettings("one");
+    one.keys = {newKey};
+    SessionHarness a(one);
+    LiveSettings two = withSeed(memberSettings("two"), a);
+    two.keys = {oldKey, newKey};
+    SessionHarness b(two);
+    const auto* notice =
+        b.awaitEvent<events::SessionNotice>([](const events::SessionNotice& event) {
+            return event.severity == events::SessionNotice::Severity::Warning;
+        });
+    ASSERT_TRUE(notice);
+    EXPECT_EQ(notice->text,
+              "'one' reads only the second of our 2 keys, and we encrypt with the first. We go on "
+              "with that key.");
+    EXPECT_TRUE(b.awaitNode<swim::Joined>("one"));
+    EXPECT_TRUE(a.awaitNode<swim::Joined>("two"));
+}
+
+TEST(JoinSession, RetriesSeedWithNoticeUntilItResponds) {
+    const std::string address = test::closedAddress(2);
+    LiveSettings settings = memberSettings("late");
+    settings.seeds = {address};
+    SessionHarness late(settings);
+    const auto* notice = late.awaitEvent<events::SessionNotice>();
+    ASSERT_TRUE(notice);
+    EXPECT_EQ(notice->severity, events::SessionNotice::Severity::Warning);
+    EXPECT_NE(notice->text.find("Still alone"), std::string::npos) << notice->text;
+    EXPECT_NE(notice->text.find("Nothing listens"), std::string::npos) << notice->text;
+    LiveSettings seed = memberSettings("seed");
+    seed.bind = address;
+    SessionHarness answering(seed);
+    ASSERT_EQ(answering.error, "");
+    EXPECT_TRUE(late.awaitNode<swim::Joined>("seed"));
+}
+
+/// Waits until the session holds so many members alive, each read by itself.
+bool awaitAlive(SessionHarness& session, std::size_t count) {
+    return session.awaitEvent<events::StatusUpdated>([&](const events::StatusUpdated& now) {
+        const diagnosis::ClusterStatus& status = *now.status;
+        return status.counts.alive == count && status.matrix.responderCount() == count;
+    }) != nullptr;
+}
+
+TEST(JoinSession, PollsClusterInJoinMode) {
+    Pair pair;
+    EXPECT_TRUE(awaitAlive(pair.a, 2));
+    EXPECT_TRUE(awaitAlive(pair.b, 2));
+    EXPECT_TRUE(pair.a.execute(poller::PollerCommand(poller::FetchMembers{addressOf(pair.b)})).ok);
+    EXPECT_TRUE(pair.a.awaitEvent<events::MemberListing>([](const events::MemberListing& table) {
+        return table.id != 0 && table.members.size() == 2;
+    }));
+    EXPECT_TRUE(pair.a.execute(poller::PollerCommand(poller::StopPolling{})).ok);
+}
+
+TEST(JoinSession, KeepsPollingAfterKeyRotation) {
+    LiveSettings one = memberSettings("one");
+    one.keys = {base::Bytes(16, 7)};
+    one.pollInterval = std::chrono::milliseconds(500);
+    LiveSettings two = memberSettings("two");
+    two.keys = one.keys;
+    Pair pair(one, two);
+    ASSERT_TRUE(awaitAlive(pair.a, 2));
+    const base::Bytes fresh(32, 8);
+    for (const KeysCommand::Action action : {KeysCommand::Action::Add, KeysCommand::Action::Use}) {
+        EXPECT_TRUE(pair.b.execute(KeysCommand{action, fresh}).ok);
+        EXPECT_TRUE(pair.a.execute(KeysCommand{action, fresh}).ok);
+    }
+    for (SessionHarness* session : {&pair.a, &pair.b}) {
+        EXPECT_TRUE(
+            session->execute(KeysCommand{KeysCommand::Action::Remove, one.keys.front()}).ok);
+    }
+    EXPECT_TRUE(pair.a.awaitEvent<events::NodeMetrics>());
+    pair.a.clearEvents();
+    EXPECT_TRUE(pair.a.awaitEvent<poller::PollProgress>([](const poller::PollProgress& progress) {
+        return progress.done && progress.answered == 2;
+    }));
+}
+
+TEST(JoinSession, RejectsInvalidSettings) {
+    SessionHarness first(memberSettings("first"));
+    LiveSettings taken = memberSettings("second");
+    taken.bind = addressOf(first);
+    EXPECT_EQ(SessionHarness(taken).error, taken.bind + " is in use by another program");
+    LiveSettings badKey = memberSettings("second");
+    badKey.keys = {base::Bytes(5, 1)};
+    EXPECT_EQ(SessionHarness(badKey).error, "a gossip key has 16, 24 or 32 bytes, this one has 5");
+}
+
+TEST(JoinSession, ReportsTrafficMetrics) {
+    Pair pair;
+    const auto* metrics = pair.a.awaitEvent<events::NodeMetrics>(
+        [](const events::NodeMetrics& t) { return t.counters->packetsIn > 0; });
+    ASSERT_TRUE(metrics);
+    EXPECT_EQ(metrics->dropped, 0u);
+}
+
+}  // namespace
+}  // namespace swimscope::session

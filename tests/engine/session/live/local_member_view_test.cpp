@@ -1,0 +1,96 @@
+#include "engine/session/live/local_member_view.h"
+
+#include <set>
+
+#include <gtest/gtest.h>
+
+#include "engine/session/limits.h"
+#include "engine/wire/message_codec.h"
+#include "tests/support/loopback_address.h"
+
+namespace swimscope::session {
+namespace {
+
+TEST(LocalMemberView, BatchesJoinsAndSortsRowsByName) {
+    swim::Options options;
+    options.name = "us";
+    options.advertise = {base::IpAddress::v4(10, 0, 0, 1), 7946};
+    options.bulkEvents = true;
+    apps::AppNode node(options, {}, apps::makePlain({}), /*seed=*/1);
+    node.start({});
+    std::vector<swim::Event> events;
+    LocalMemberView table;
+    std::set<std::string> names{"us"};
+    base::Random random(/*seed=*/1);
+    const auto versions = options.versions.bytes();
+    for (int wave = 0; wave < 3; ++wave) {
+        const std::size_t before = names.size();
+        for (int i = 0; i < 500; ++i) {
+            // Names that begin alike, end in zeros, or are the beginning of others.
+            std::string name(1 + random.below(24), 'a');
+            name[random.below(name.size())] = "\0b\xff"[random.below(3)];
+            names.insert(name);
+            node.node().datagram(
+                {}, options.advertise,
+                wire::encoded(wire::Alive{1, name, options.advertise.ip.bytes(), 1, {}, versions}));
+        }
+        node.node().takeEvents(events);
+        ASSERT_EQ(events.size(), 1u);
+        EXPECT_EQ(std::get<swim::JoinedBatch>(events[0]).members.size(), names.size() - before);
+        const poller::MemberViewRef view = table.makeView({}, node, {});
+        EXPECT_TRUE(std::equal(view->rows.begin(), view->rows.end(), names.begin(), names.end(),
+                               [](const poller::ViewRow& row, const std::string& name) {
+                                   return row.name() == name;
+                               }));
+    }
+}
+
+TEST(LocalMemberView, EvaluatesLargeListImmediately) {
+    LiveSettings settings;
+    settings.mode = AccessMode::Join;
+    settings.bind = test::anyPort();
+    net::Loop loop;
+    ClusterMonitor monitor(loop, *checkSettings(settings), [](const events::SessionEvent&) {});
+    ASSERT_TRUE(monitor.bind());
+    swim::Options options;
+    options.name = "us";
+    options.advertise = {base::IpAddress::v4(127, 0, 0, 1), 1};
+    monitor.attachLocalNode(options.name, options.advertise, options.advertise, {}, {});
+    apps::AppNode node(options, {}, apps::makePlain({}), /*seed=*/1);
+    node.start({});
+    for (std::size_t i = 0; i < kSmallCluster; ++i) {
+        node.node().datagram({}, options.advertise,
+                             wire::encoded(wire::Alive{1,
+                                                       std::to_string(i),
+                                                       options.advertise.ip.bytes(),
+                                                       2,
+                                                       {},
+                                                       options.versions.bytes()}));
+    }
+    LocalMemberView().publish(base::Instant(kLocalViewInterval), node, monitor);
+    EXPECT_EQ(monitor.analyzer().status().members.size(), kSmallCluster + 1);
+}
+
+TEST(LocalMemberView, SharesRowsUntilTableOrNodeChanges) {
+    const auto startNode = [](const std::string& name) {
+        swim::Options options;
+        options.name = name;
+        options.advertise = {base::IpAddress::v4(10, 0, 0, 1), 7946};
+        auto node = std::make_unique<apps::AppNode>(options, wire::Security(), apps::makePlain({}),
+                                                    /*seed=*/1);
+        node->start({});
+        return node;
+    };
+    LocalMemberView table;
+    auto node = startNode("us");
+    const poller::MemberViewRef first = table.makeView({}, *node, {});
+    EXPECT_EQ(&table.makeView({}, *node, {})->rows[0], &first->rows[0]);
+    node = startNode("another");
+    EXPECT_EQ(table.makeView({}, *node, {})->rows[0].name(), "another");
+    node->command({}, 1, swim::UpdateNode{});
+    EXPECT_EQ(table.makeView({}, *node, {})->rows[0].incarnation, 2u);
+    EXPECT_EQ(first->rows[0].name(), "us");
+}
+
+}  // namespace
+}  // namespace swimscope::session

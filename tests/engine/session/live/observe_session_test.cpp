@@ -1,0 +1,230 @@
+#include <algorithm>
+#include <filesystem>
+#include <random>
+
+#include <gtest/gtest.h>
+
+#include "engine/session/live/state_file.h"
+#include "tests/engine/session/live/session_harness.h"
+
+namespace swimscope::session {
+namespace {
+
+/// Two members that know each other.
+struct TwoNodes {
+    TwoNodes() : a(memberSettings("one")), b(secondSettings()) {
+        EXPECT_TRUE(a.awaitNode<swim::Joined>("two"));
+        EXPECT_TRUE(b.awaitNode<swim::Joined>("one"));
+    }
+    LiveSettings secondSettings() {
+        LiveSettings settings = memberSettings("two");
+        settings.seeds = {addressOf(a)};
+        return settings;
+    }
+    bool listsTwoMembers(SessionHarness& session) {
+        session.clearEvents();
+        session.execute(MembersCommand{});
+        const auto* listing = session.awaitEvent<events::MemberListing>();
+        return listing && listing->members.size() == 2;
+    }
+    SessionHarness a;
+    SessionHarness b;
+};
+
+bool isViewOf(const poller::FetchSucceeded& answer, const std::string& observer, std::size_t rows) {
+    return answer.view->observer == observer && answer.view->rows.size() == rows &&
+           !answer.view->partial;
+}
+
+TEST(ObserveSession, PollsAllMembersWithoutBeingListed) {
+    TwoNodes two;
+    SessionHarness observing(observerSettings(addressOf(two.a)));
+    for (const char* observer : {"one", "two"}) {
+        EXPECT_TRUE(observing.awaitEvent<poller::FetchSucceeded>(
+            [&](const poller::FetchSucceeded& answer) { return isViewOf(answer, observer, 2); }))
+            << observer;
+    }
+    EXPECT_TRUE(two.listsTwoMembers(two.a));
+    EXPECT_TRUE(two.listsTwoMembers(two.b));
+}
+
+TEST(ObserveSession, ListsMembersWithVerdicts) {
+    TwoNodes two;
+    SessionHarness observing(observerSettings(addressOf(two.a)));
+    ASSERT_TRUE(observing.awaitEvent<events::StatusUpdated>(
+        [](const events::StatusUpdated& now) { return now.status->counts.alive == 2; }));
+    EXPECT_EQ(observing.execute(MembersCommand{}).text, "2 members: 2 alive");
+    const auto* listing = observing.awaitEvent<events::MemberListing>();
+    ASSERT_TRUE(listing);
+    EXPECT_EQ(listing->members.front().name(), "one");
+    EXPECT_EQ(listing->members.front().state, swim::State::Alive);
+}
+
+/// A file in which a member was dead an hour ago.
+struct SavedStateFile {
+    SavedStateFile(const std::string& name, const std::string& address) {
+        const auto then = std::chrono::system_clock::now() - std::chrono::hours(1);
+        EXPECT_TRUE(StateFile(path).write(
+            {{name, *base::Endpoint::parse(address), diagnosis::Verdict::Dead, then, then}}));
+    }
+    ~SavedStateFile() { std::filesystem::remove(path); }
+    const std::string path = std::filesystem::temp_directory_path() /
+                             ("known-" + std::to_string(std::random_device()()));
+};
+
+TEST(ObserveSession, AcknowledgesADeadNodeFromTheStateFile) {
+    const SavedStateFile record("gone", "127.0.0.1:1");
+    SessionHarness survivor(memberSettings("stays"));
+    LiveSettings settings = observerSettings(addressOf(survivor));
+    settings.stateFile = record.path;
+    SessionHarness observing(settings);
+    const auto isDead = [](bool acknowledged) {
+        return [=](const events::StatusUpdated& now) {
+            const diagnosis::MemberStatus* stopped = now.status->find("gone");
+            return now.status->find("stays") && stopped &&
+                   stopped->verdict() == diagnosis::Verdict::Dead &&
+                   stopped->acknowledged() == acknowledged;
+        };
+    };
+    EXPECT_TRUE(observing.awaitEvent<events::StatusUpdated>(isDead(false)));
+    EXPECT_FALSE(observing.execute(AcknowledgeCommand{"stays"}).ok);
+    EXPECT_TRUE(observing.execute(AcknowledgeCommand{"gone"}).ok);
+    EXPECT_TRUE(observing.awaitEvent<events::StatusUpdated>(isDead(true)));
+    EXPECT_TRUE(observing.execute(AcknowledgeCommand{"gone", /*acknowledged=*/false}).ok);
+    observing.end();
+}
+
+TEST(ObserveSession, FindsPartitionedNodeFromStateFile) {
+    SessionHarness here(memberSettings("here"));
+    SessionHarness there(memberSettings("there"));
+    const SavedStateFile record("there", addressOf(there));
+    LiveSettings settings = observerSettings(addressOf(here));
+    settings.stateFile = record.path;
+    SessionHarness observing(settings);
+    EXPECT_TRUE(observing.awaitEvent<events::StatusUpdated>([](const events::StatusUpdated& now) {
+        const diagnosis::MemberStatus* member = now.status->find("there");
+        return now.status->find("here") && member && member->verdict() == diagnosis::Verdict::Alive;
+    }));
+    observing.end();
+}
+
+TEST(ObserveSession, RejectsCommandsThatNeedLocalNode) {
+    TwoNodes two;
+    SessionHarness observing(observerSettings(addressOf(two.a)));
+    for (const SessionCommand& command :
+         {SessionCommand(SendCommand{"one", base::toBytes("x")}),
+          SessionCommand(BroadcastCommand{base::toBytes("x")}), SessionCommand(PingCommand{"one"}),
+          SessionCommand(SetMetaCommand{})}) {
+        const swim::CommandResult result = observing.execute(command);
+        EXPECT_FALSE(result.ok);
+        EXPECT_NE(result.text.find("only a member can do that"), std::string::npos);
+    }
+    EXPECT_TRUE(observing.execute(LeaveCommand{}).ok);
+}
+
+TEST(ObserveSession, TcpOnlyModeConfirmsMeasurementOnce) {
+    TwoNodes two;
+    SessionHarness observing(observerSettings(addressOf(two.a)));
+    ASSERT_TRUE(observing.awaitEvent<events::StatusUpdated>(
+        [](const events::StatusUpdated& now) { return now.status->counts.alive == 2; }));
+    const swim::CommandResult question = observing.execute(ConnectivityCommand{});
+    EXPECT_FALSE(question.ok);
+    EXPECT_NE(question.text.find("4 datagrams to 2 members"), std::string::npos) << question.text;
+    EXPECT_TRUE(observing.execute(ConnectivityCommand{/*confirmed=*/true}).ok);
+    EXPECT_TRUE(observing.execute(ConnectivityCommand{}).ok);
+}
+
+TEST(ObserveSession, ConnectionStateShowsRunningMeasurement) {
+    TwoNodes two;
+    SessionHarness observing(observerSettings(addressOf(two.a)));
+    ASSERT_TRUE(observing.awaitEvent<events::StatusUpdated>(
+        [](const events::StatusUpdated& now) { return now.status->counts.alive == 2; }));
+    observing.clearEvents();
+    EXPECT_TRUE(observing.execute(ConnectivityCommand{/*confirmed=*/true}).ok);
+    const auto measures = [](std::uint32_t members) {
+        return [=](const events::ConnectionState& state) { return state.measuredNodes == members; };
+    };
+    EXPECT_TRUE(observing.awaitEvent<events::ConnectionState>(measures(2)));
+    EXPECT_TRUE(observing.awaitEvent<events::ConnectionState>(measures(0)));
+}
+
+TEST(ObserveSession, SamplingGossipChangesMode) {
+    SessionHarness node(memberSettings("one"));
+    SessionHarness observing(observerSettings(addressOf(node)));
+    const auto isAt = [](AccessMode mode) {
+        return [=](const events::ConnectionState& state) { return state.mode == mode; };
+    };
+    EXPECT_TRUE(observing.execute(poller::PollerCommand(poller::SampleGossip{})).ok);
+    EXPECT_TRUE(observing.awaitEvent<events::ConnectionState>(isAt(AccessMode::Observe)));
+    observing.clearEvents();
+    EXPECT_TRUE(observing.execute(poller::PollerCommand(poller::SampleGossip{-1})).ok);
+    EXPECT_TRUE(observing.awaitEvent<events::ConnectionState>(isAt(AccessMode::ObserveTcp)));
+}
+
+TEST(ObserveSession, SwitchesToAcceptedKeyWithOneNotice) {
+    LiveSettings locked = memberSettings("locked");
+    locked.keys = {base::Bytes(16, 2)};
+    SessionHarness node(locked);
+    LiveSettings settings = observerSettings(addressOf(node));
+    settings.keys = {base::Bytes(16, 1), base::Bytes(16, 2)};
+    SessionHarness observing(settings);
+    for (std::size_t rounds = 0; rounds < 3; ++rounds) {
+        ASSERT_TRUE(observing.awaitEvent<poller::FetchSucceeded>(
+            [](const poller::FetchSucceeded& answer) { return isViewOf(answer, "locked", 1); }));
+    }
+    const auto notices =
+        std::count_if(observing.reports.begin(), observing.reports.end(), [](const auto& report) {
+            const auto* notice = SessionHarness::find<events::SessionNotice>(report);
+            return notice && notice->text.find("We go on with that key") != std::string::npos;
+        });
+    EXPECT_EQ(notices, 1);
+    EXPECT_TRUE(observing.awaitEvent<events::EndpointDiagnosed>()->autoFixed);
+}
+
+TEST(ObserveSession, DiagnosesUnresponsiveSeed) {
+    SessionHarness stopped(memberSettings("gone"));
+    const std::string address = addressOf(stopped);
+    stopped.end();
+    SessionHarness observing(observerSettings(address));
+    const auto* event = observing.awaitEvent<events::EndpointDiagnosed>();
+    ASSERT_TRUE(event);
+    EXPECT_EQ(event->finding->cause, diagnosis::CauseCode::NothingListens);
+    EXPECT_FALSE(event->finding->text.empty());
+}
+
+TEST(ObserveSession, RejectsInvalidSetting) {
+    LiveSettings settings = observerSettings("127.0.0.1:1");
+    settings.app = "klingon";
+    SessionHarness refused(settings);
+    EXPECT_NE(refused.error.find("klingon"), std::string::npos);
+}
+
+TEST(ObserveSession, DiagnosesUnresponsiveSeedAmongLiveOnes) {
+    TwoNodes two;
+    SessionHarness stopped(memberSettings("gone"));
+    const std::string closedAddress = addressOf(stopped);
+    stopped.end();
+    LiveSettings settings = observerSettings(addressOf(two.a));
+    settings.seeds.push_back(closedAddress);
+    SessionHarness observing(settings);
+    const auto* event = observing.awaitEvent<events::EndpointDiagnosed>();
+    ASSERT_TRUE(event);
+    EXPECT_EQ(event->finding->address.toString(), closedAddress);
+}
+
+TEST(ObserveSession, PollsAndPingsOverIpv6) {
+    LiveSettings six = memberSettings("six");
+    six.bind = "[::1]:0";
+    SessionHarness node(six);
+    LiveSettings settings = observerSettings(addressOf(node));
+    settings.bind.clear();
+    settings.mode = AccessMode::Observe;
+    SessionHarness observing(settings);
+    EXPECT_EQ(observing.awaitEvent<events::SessionStarted>()->address.ip.toString(), "::1");
+    EXPECT_TRUE(observing.awaitEvent<poller::PingCompleted>(
+        [](const poller::PingCompleted& pinged) { return pinged.node == "six" && pinged.rtt; }));
+    EXPECT_TRUE(observing.execute(poller::PollerCommand(poller::SampleGossip{-1})).ok);
+}
+
+}  // namespace
+}  // namespace swimscope::session

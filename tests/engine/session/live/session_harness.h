@@ -1,0 +1,183 @@
+#pragma once
+
+#include <chrono>
+#include <condition_variable>
+#include <deque>
+#include <memory>
+#include <mutex>
+#include <string>
+#include <type_traits>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "engine/session/session.h"
+#include "tests/support/loopback_address.h"
+
+namespace swimscope::session {
+
+/// A session under test with everything it has reported so far.
+class SessionHarness {
+public:
+    explicit SessionHarness(LiveSettings settings) {
+        auto started = startLive(std::move(settings), [this] {
+            const std::lock_guard lock(m_mutex);
+            m_woken = true;
+            m_wake.notify_one();
+        });
+        if (started) {
+            m_session = *std::move(started);
+        } else {
+            error = started.error();
+        }
+    }
+
+    Session& operator*() { return *m_session; }
+    Session* operator->() { return m_session.get(); }
+    void end() { m_session.reset(); }
+
+    /// Waits until some report, old or new, satisfies `wanted`; null after two minutes.
+    template <typename Predicate>
+    const events::EventRecord* await(Predicate predicate) {
+        const auto limit = std::chrono::steady_clock::now() + std::chrono::minutes(2);
+        std::size_t next = 0;
+        while (true) {
+            for (; next < reports.size(); ++next) {
+                if (predicate(reports[next])) {
+                    return &reports[next];
+                }
+            }
+            if (!collect(limit)) {
+                return nullptr;
+            }
+        }
+    }
+
+    /// Waits for the first event of this type that satisfies `wanted`.
+    template <typename Event, typename Predicate>
+    const Event* awaitEvent(Predicate predicate) {
+        const events::EventRecord* report = await([&](const events::EventRecord& candidate) {
+            const Event* event = find<Event>(candidate);
+            return event && predicate(*event);
+        });
+        return report ? find<Event>(*report) : nullptr;
+    }
+    template <typename Event>
+    const Event* awaitEvent() {
+        return awaitEvent<Event>([](const Event&) { return true; });
+    }
+    /// Waits until the last event of this type satisfies `wanted`, whether it is old or new.
+    template <typename Event, typename Predicate>
+    bool awaitLast(Predicate predicate) {
+        const auto limit = std::chrono::steady_clock::now() + std::chrono::minutes(2);
+        const Event* last = nullptr;
+        std::size_t next = 0;
+        do {
+            for (; next < reports.size(); ++next) {
+                const Event* event = find<Event>(reports[next]);
+                last = event ? event : last;
+            }
+        } while (!(last && predicate(*last)) && collect(limit));
+        return last && predicate(*last);
+    }
+    template <typename Event>
+    bool awaitNode(const std::string& name) {
+        return awaitEvent<Event>([&](const Event& event) { return event.member.name() == name; });
+    }
+    /// Submits and waits for the final outcome.
+    void submit(SessionCommand command) { m_session->submit(std::move(command)); }
+    swim::CommandResult execute(SessionCommand command) {
+        const swim::CommandId id = m_session->submit(std::move(command));
+        const auto* result =
+            awaitEvent<swim::CommandResult>([&](const swim::CommandResult& candidate) {
+                return candidate.id == id && candidate.final;
+            });
+        return result ? *result
+                      : swim::CommandResult{id, true, false, base::verbatim("never answered"), {}};
+    }
+    /// Forgets what was reported, so that the next wait is for something new.
+    void clearEvents() {
+        events::EventBatch batch;
+        m_session->take(batch);
+        reports.clear();
+    }
+
+    /// The event of this type in a report, wherever it is nested; null when it is another.
+    template <typename Event>
+    static const Event* find(const events::EventRecord& report) {
+        return findNested<Event>(report.event);
+    }
+
+    std::string error;
+    /// References to earlier reports stay valid while later ones come in.
+    std::deque<events::EventRecord> reports;
+
+private:
+    template <typename Event, typename Variant>
+    static const Event* findNested(const Variant& variant) {
+        return std::visit(
+            [](const auto& value) -> const Event* {
+                using Value = std::decay_t<decltype(value)>;
+                if constexpr (std::is_same_v<Value, Event>) {
+                    return &value;
+                } else if constexpr (std::is_same_v<Value, swim::Event> ||
+                                     std::is_same_v<Value, apps::AppEvent> ||
+                                     std::is_same_v<Value, poller::PollerEvent>) {
+                    return findNested<Event>(value);
+                } else {
+                    return nullptr;
+                }
+            },
+            variant);
+    }
+
+    bool collect(std::chrono::steady_clock::time_point limit) {
+        events::EventBatch batch;
+        while (!m_session->take(batch)) {
+            std::unique_lock lock(m_mutex);
+            if (!m_wake.wait_until(lock, limit, [this] { return m_woken; })) {
+                return false;
+            }
+            m_woken = false;
+        }
+        for (events::EventRecord& report : batch.records) {
+            reports.push_back(std::move(report));
+        }
+        return true;
+    }
+
+    std::mutex m_mutex;
+    std::condition_variable m_wake;
+    bool m_woken = false;
+    std::unique_ptr<Session> m_session;
+};
+
+/// A quick member on a loopback port that the kernel chooses.
+inline LiveSettings memberSettings(const std::string& name) {
+    LiveSettings settings;
+    settings.mode = AccessMode::Join;
+    settings.name = name;
+    settings.bind = test::anyPort();
+    settings.timing = swim::Timing::Local;
+    return settings;
+}
+
+inline std::string addressOf(SessionHarness& session) {
+    const auto* started = session.awaitEvent<events::SessionStarted>();
+    return started ? started->address.toString() : "";
+}
+
+/// One that reads at `seed`, again and again at short intervals.
+inline LiveSettings observerSettings(const std::string& seed) {
+    LiveSettings settings;
+    settings.seeds = {seed};
+    settings.bind = test::anyPort();
+    settings.pollInterval = std::chrono::milliseconds(100);
+    settings.tunePoller = [](poller::PollerOptions& options) {
+        options.minInterval = std::chrono::milliseconds(50);
+        options.samplesPerSecond = 50;
+    };
+    return settings;
+}
+
+}  // namespace swimscope::session

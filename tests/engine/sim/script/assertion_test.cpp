@@ -1,0 +1,94 @@
+#include "engine/sim/script/assertion.h"
+
+#include <gtest/gtest.h>
+
+namespace swimscope::sim {
+namespace {
+
+using namespace std::chrono_literals;
+
+class ScriptAssertionTest : public testing::Test {
+protected:
+    ScriptAssertionTest() {
+        m_cluster.addListener(&m_history);
+        m_cluster.runFor(1s);
+    }
+    static ClusterOptions options() {
+        ClusterOptions options;
+        options.nodes = 5;
+        options.node = ClusterOptions::defaultNodeOptions(swim::Timing::Local);
+        options.node.retransmitMult = 20;
+        options.converged = true;
+        return options;
+    }
+    std::string evaluate(const ScriptAssertion& assertion) {
+        const auto failure = checkAssertion(m_cluster, m_history, assertion);
+        return failure ? failure->english() : "holds";
+    }
+
+    AssertionHistory m_history;
+    Cluster m_cluster{options()};
+};
+
+TEST_F(ScriptAssertionTest, ChecksCurrentState) {
+    EXPECT_EQ(evaluate(Converged{true}), "holds");
+    EXPECT_EQ(evaluate(Converged{false}), "5 of 5 nodes list exactly those that run");
+    EXPECT_EQ(evaluate(StateReported{2, swim::State::Alive, {}}), "holds");
+    EXPECT_EQ(evaluate(StateReported{2, std::nullopt, {3}}),
+              "for n-0003 n-0002 is alive, not gone");
+    EXPECT_EQ(evaluate(FalseDeathsAtMost{0}), "holds");
+    EXPECT_TRUE(m_cluster.apply(Kill{4}));
+    EXPECT_EQ(evaluate(StateReported{2, swim::State::Alive, {4}}), "n-0004 does not run");
+}
+
+TEST_F(ScriptAssertionTest, ChecksPastStates) {
+    EXPECT_EQ(evaluate(StateEverReported{4, swim::State::Dead, true, {}}),
+              "nobody ever called n-0004 dead");
+    EXPECT_TRUE(m_cluster.apply(Kill{4}));
+    m_cluster.runFor(30s);
+    EXPECT_EQ(evaluate(StateEverReported{4, swim::State::Dead, true, {}}), "holds");
+    EXPECT_EQ(evaluate(StateEverReported{4, swim::State::Dead, false, {1}}),
+              "n-0001 called n-0004 dead");
+}
+
+TEST_F(ScriptAssertionTest, ChecksMetadataAndMessages) {
+    EXPECT_EQ(evaluate(MetaKnown{2, "role=db", {1}}), "n-0001 knows other metadata of n-0002");
+    EXPECT_EQ(evaluate(MessageReached{"hello", {1}}), "n-0001 did not get \"hello\"");
+    EXPECT_TRUE(m_cluster.apply(SetMeta{2, base::toBytes(std::string_view("role=db"))}));
+    EXPECT_TRUE(m_cluster.apply(BroadcastText{3, base::toBytes(std::string_view("hello"))}));
+    m_cluster.runFor(20s);
+    EXPECT_EQ(evaluate(MetaKnown{2, "role=db", {}}), "holds");
+    EXPECT_EQ(evaluate(MessageReached{"hello", {1, 2, 4, 5}}), "holds");
+}
+
+TEST_F(ScriptAssertionTest, ChecksFailedProbes) {
+    EXPECT_EQ(evaluate(FirstSuspectedBy{4, 1}), "no probe of n-0004 ever failed");
+    EXPECT_EQ(evaluate(NacksReceived{4, 3, 3}), "no probe of n-0004 ever failed");
+    EXPECT_EQ(evaluate(HealthWithin{4, 1, 8}), "the health score of n-0004 is 0");
+    EXPECT_TRUE(m_cluster.apply(Kill{4}));
+    m_cluster.runFor(10s);
+    std::size_t first = 0;
+    for (HostId id = 1; id <= 5; ++id) {
+        first += evaluate(FirstSuspectedBy{4, id}) == "holds" ? 1 : 0;
+    }
+    EXPECT_EQ(first, 1u);
+    EXPECT_EQ(evaluate(NacksReceived{4, 9, 9}).substr(1), " of 1 helpers sent a nack about n-0004");
+}
+
+TEST_F(ScriptAssertionTest, ChecksIncarnations) {
+    EXPECT_EQ(evaluate(IncarnationKnown{4, 1, {}}), "holds");
+    EXPECT_TRUE(m_cluster.apply(SetMeta{4, base::toBytes(std::string_view("new"))}));
+    m_cluster.runFor(20s);
+    EXPECT_EQ(evaluate(IncarnationKnown{4, 2, {}}), "holds");
+    EXPECT_EQ(evaluate(IncarnationKnown{4, 3, {2}}), "n-0002 knows n-0004 at incarnation 2, not 3");
+}
+
+TEST_F(ScriptAssertionTest, ChecksFalseDeaths) {
+    EXPECT_TRUE(m_cluster.apply(Pause{4}));
+    m_cluster.runFor(40s);
+    EXPECT_NE(evaluate(FalseDeathsAtMost{0}), "holds");
+    EXPECT_EQ(evaluate(FalseDeathsAtLeast{1}), "holds");
+}
+
+}  // namespace
+}  // namespace swimscope::sim

@@ -1,0 +1,63 @@
+#include "engine/sim/tracking/lab_journal.h"
+
+#include <gtest/gtest.h>
+
+#include "engine/sim/cluster/cluster.h"
+
+namespace swimscope::sim {
+namespace {
+
+/// Three nodes that know each other.
+Cluster makeThreeNodeCluster() {
+    ClusterOptions options;
+    options.nodes = 3;
+    options.converged = true;
+    return Cluster(options);
+}
+
+swim::Member memberWithName(const std::string& name) {
+    swim::Member member;
+    member.identity = swim::Identity::create({name});
+    return member;
+}
+
+TEST(LabJournal, MarksFirstSuspicionAndCountsAll) {
+    const Cluster cluster = makeThreeNodeCluster();
+    LabJournal journal(cluster);
+    journal.handleEvent(1, swim::Suspected{memberWithName("n-0003"), "n-0001", {}});
+    journal.handleEvent(2, swim::Suspected{memberWithName("n-0003"), "n-0001", {}});
+    ASSERT_EQ(journal.marks().size(), 1u);
+    EXPECT_EQ(journal.marks()[0],
+              (Mark{cluster.now(), cluster.steps(), MarkKind::Suspected, /*host=*/3,
+                    /*observer=*/1}));
+    EXPECT_EQ(journal.stateTally().stateCounts(3)[static_cast<std::size_t>(swim::State::Suspect)],
+              2u);
+}
+
+TEST(LabJournal, IgnoresLeavingObserver) {
+    Cluster cluster = makeThreeNodeCluster();
+    ASSERT_TRUE(cluster.apply(LeaveGracefully{1}));
+    LabJournal journal(cluster);
+    journal.handleEvent(1, swim::Died{memberWithName("n-0003"), "n-0001"});
+    EXPECT_TRUE(journal.marks().empty());
+    EXPECT_EQ(journal.stateTally().size(), 0u);
+}
+
+TEST(LabJournal, IgnoresUnknownMembers) {
+    const Cluster cluster = makeThreeNodeCluster();
+    LabJournal journal(cluster);
+    journal.handleEvent(1, swim::Died{memberWithName("nobody"), "n-0001"});
+    EXPECT_TRUE(journal.marks().empty());
+}
+
+TEST(LabJournal, KillClearsStatesReportedByHost) {
+    const Cluster cluster = makeThreeNodeCluster();
+    LabJournal journal(cluster);
+    journal.handleEvent(1, swim::Died{memberWithName("n-0003"), "n-0001"});
+    journal.handleFault(Kill{1});
+    EXPECT_EQ(journal.stateTally().size(), 0u);
+    EXPECT_EQ(journal.marks().back().kind, MarkKind::Killed);
+}
+
+}  // namespace
+}  // namespace swimscope::sim

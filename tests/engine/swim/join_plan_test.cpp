@@ -1,0 +1,94 @@
+#include "engine/swim/stream/join_plan.h"
+
+#include <gtest/gtest.h>
+
+namespace swimscope::swim {
+namespace {
+
+const base::Endpoint kSelf{base::IpAddress::v4(10, 0, 0, 9), 7946};
+
+JoinPlan::Dial dial(JoinPlan& config) {
+    auto step = config.next();
+    return std::get<JoinPlan::Dial>(step);
+}
+
+TEST(JoinPlan, TriesSeedsInOrderAndReportsFailures) {
+    JoinPlan config({"10.0.0.1", "10.0.0.2:77"}, 7946, kSelf);
+    EXPECT_EQ(dial(config).to.toString(), "10.0.0.1:7946");
+    config.dialFailed(base::verbatim("connection refused"));
+    EXPECT_EQ(dial(config).to.toString(), "10.0.0.2:77");
+    config.dialSucceeded(3);
+    EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
+    EXPECT_TRUE(config.ok());
+    EXPECT_EQ(config.summary().english(),
+              "joined through 10.0.0.2:77 (3 nodes known there); failed: 10.0.0.1: connection "
+              "refused");
+}
+
+TEST(JoinPlan, ListsAllReasonsWhenAllSeedsFail) {
+    JoinPlan config({"10.0.0.1", "bad:port:x/", ":1"}, 7946, kSelf);
+    dial(config);
+    config.dialFailed(base::verbatim("timed out"));
+    while (!std::holds_alternative<JoinPlan::Finished>(config.next())) {
+        config.resolved({}, base::verbatim("host not found"));
+    }
+    EXPECT_FALSE(config.ok());
+    const std::string text = config.summary().english();
+    EXPECT_EQ(text.find("no seed could be joined"), 0u);
+    EXPECT_NE(text.find("10.0.0.1: timed out"), std::string::npos);
+    EXPECT_NE(text.find("bad:port:x/"), std::string::npos);
+    EXPECT_NE(text.find(":1"), std::string::npos);
+}
+
+TEST(JoinPlan, TriesEveryResolvedAddress) {
+    JoinPlan config({"web"}, 7946, kSelf);
+    auto step = config.next();
+    const auto* lookup = std::get_if<JoinPlan::Lookup>(&step);
+    ASSERT_NE(lookup, nullptr);
+    EXPECT_EQ(lookup->host, "web");
+    const base::Endpoint addresses[] = {{base::IpAddress::v4(10, 0, 0, 1), 7946},
+                                        {base::IpAddress::v4(10, 0, 0, 2), 7946}};
+    config.resolved(addresses, {});
+    dial(config);
+    config.dialFailed(base::verbatim("refused"));
+    dial(config);
+    config.dialSucceeded(1);
+    EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
+    EXPECT_EQ(config.summary().english(), "joined through web (1 node known there)");
+}
+
+TEST(JoinPlan, SkipsOwnAddress) {
+    JoinPlan config({"10.0.0.9"}, 7946, kSelf);
+    EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
+    EXPECT_EQ(config.summary().english(),
+              "no seed could be joined: 10.0.0.9: it is our own address");
+}
+
+TEST(JoinPlan, DoesNotRepeatAddressInSummary) {
+    JoinPlan config({"10.0.0.1:7946", "n/10.0.0.2"}, 7946, kSelf);
+    dial(config);
+    config.dialFailed(base::verbatim("10.0.0.1:7946 is not encrypted, but we have a key"));
+    dial(config);
+    config.dialFailed(base::verbatim("could not reach 10.0.0.2:7946: refused"));
+    EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
+    EXPECT_EQ(config.summary().english(),
+              "no seed could be joined: 10.0.0.1:7946 is not encrypted, but we have a key; "
+              "n/10.0.0.2: could not reach 10.0.0.2:7946: refused");
+}
+
+TEST(JoinPlan, RejectsUnnamedSeedWhenNamesRequired) {
+    JoinPlan config({"10.0.0.1", "n/10.0.0.2"}, 7946, kSelf, /*requireNames=*/true);
+    EXPECT_EQ(dial(config).to.toString(), "10.0.0.2:7946");
+    config.dialSucceeded(1);
+    EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
+    EXPECT_NE(config.summary().english().find("10.0.0.1: names are required"), std::string::npos);
+}
+
+TEST(JoinPlan, ReportsEmptySeedList) {
+    JoinPlan config({}, 7946, kSelf);
+    EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
+    EXPECT_EQ(config.summary().english(), "no seed was given");
+}
+
+}  // namespace
+}  // namespace swimscope::swim

@@ -1,0 +1,294 @@
+#include "gui/app/controllers/connection_controller.h"
+
+#include <QApplication>
+#include <QLabel>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QMenu>
+#include <QPushButton>
+#include <functional>
+#include <vector>
+
+#include "gui/pages/connect/connection_dialog.h"
+#include "gui/pages/diagnosis_panel.h"
+#include "gui/pages/frame/failure_banner.h"
+#include "tests/gui/support/addresses.h"
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+namespace swim = swimscope::swim;
+
+class ConnectionControllerTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<WindowFixture> m_fixture;
+    std::unique_ptr<SessionBridge> m_peer;
+
+    static QString key() { return QString::fromLatin1(QByteArray(32, 'k').toBase64()); }
+
+    /// A member of the kind that anybody runs, at `address`.
+    void startPeer(const QString& address, const QVector<QByteArray>& keys = {}) {
+        m_peer = std::make_unique<SessionBridge>();
+        ConnectionSettings peerSettings;
+        peerSettings.name = "somebody";
+        peerSettings.bind = address;
+        peerSettings.timing = "local";
+        peerSettings.keys = keys;
+        QCOMPARE(m_peer->start(peerSettings), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(!m_peer->status().address().isEmpty(), kTimeoutMs);
+    }
+
+    /// Opens the dialog by `open` and acts in it; it has to be gone afterwards.
+    void withConnectionDialog(std::function<void(ConnectionDialog&)> act,
+                              const char* open = "actionConnect") {
+        bool acted = false;
+        QTimer::singleShot(0, this, [&acted, act = std::move(act)] {
+            auto* dialog = qobject_cast<ConnectionDialog*>(QApplication::activeModalWidget());
+            if (dialog != nullptr) {
+                acted = true;
+                act(*dialog);
+                if (dialog->isVisible()) {
+                    dialog->reject();
+                }
+            }
+        });
+        auto* button = m_fixture->window->findChild<QAbstractButton*>(QLatin1String(open));
+        button != nullptr ? button->click() : m_fixture->action(open).trigger();
+        QVERIFY(acted);
+    }
+
+    static void type(ConnectionDialog& dialog, const char* field, const QString& text) {
+        auto* edit = dialog.findChild<QLineEdit*>(QLatin1String(field));
+        edit->clear();
+        QTest::keyClicks(edit, text);
+    }
+    static void press(QWidget& parent, const char* button) {
+        parent.findChild<QAbstractButton*>(QLatin1String(button))->click();
+    }
+    /// Acts in the next window of this name that waits for an answer, whenever it comes.
+    void onNextDialog(const char* name, std::function<void(QWidget&)> act) {
+        auto* timer = new QTimer(this);
+        connect(timer, &QTimer::timeout, this, [timer, name, act = std::move(act)] {
+            QWidget* modal = QApplication::activeModalWidget();
+            if (modal != nullptr && modal->objectName() == QLatin1String(name)) {
+                timer->stop();
+                timer->deleteLater();
+                act(*modal);
+            }
+        });
+        timer->start(0);
+    }
+    QString labelText(const char* label) { return m_fixture->find<QLabel>(label).text(); }
+    FailureBanner& strip() { return m_fixture->find<FailureBanner>("failureStrip"); }
+    QString failureText() { return strip().findChild<QLabel*>("verdictSentence")->text(); }
+
+private Q_SLOTS:
+    void init() { m_fixture = std::make_unique<WindowFixture>(); }
+    void cleanup() {
+        m_fixture.reset();
+        m_peer.reset();
+    }
+
+    void asksBeforeJoiningWithTheConsulClientRole() {
+        QString detail;
+        onNextDialog("connectionDialog", [&](QWidget& widget) {
+            auto& dialog = static_cast<ConnectionDialog&>(widget);
+            ClusterProfile cluster;
+            cluster.settings.mode = AccessMode::Join;
+            cluster.settings.seeds = {closedAddress(11)};
+            cluster.settings.tags = {{"role", "node"}};
+            dialog.editProfile(cluster);
+            onNextDialog("confirmDialog", [&](QWidget& question) {
+                detail = question.findChild<QLabel*>("confirmDetail")->text();
+                onNextDialog("connectionDialog", [](QWidget& again) { again.close(); });
+                press(question, "confirmCancel");
+            });
+            press(dialog, "connectButton");
+        });
+        m_fixture->action("actionConnect").trigger();
+        QVERIFY2(detail.contains("serfHealth"), qPrintable(detail));
+        QVERIFY(!m_fixture->bridge->isRunning());
+    }
+
+    void createsProfileDiagnosesAndConnects() {
+        const QString address = closedAddress(11);
+        withConnectionDialog([&](ConnectionDialog& dialog) {
+            type(dialog, "titleEdit", "prod-eu");
+            type(dialog, "seedsEdit", address);
+            type(dialog, "keysEdit", key());
+            dialog.findChild<QAbstractButton*>("productionBox")->click();
+            press(dialog, "saveButton");
+        });
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->keyring.entries.size(), 1, kTimeoutMs);
+        QVERIFY(m_fixture->window->close());
+        m_fixture->close();
+
+        m_fixture->open();
+        auto& recent = m_fixture->find<QListWidget>("recentList");
+        QCOMPARE(recent.count(), 1);
+        withConnectionDialog([&](ConnectionDialog& dialog) {
+            dialog.findChild<QListWidget*>("profileList")->setCurrentRow(1);
+            auto* keys = dialog.findChild<QLineEdit*>("keysEdit");
+            QTRY_COMPARE_WITH_TIMEOUT(keys->text(), key(), kTimeoutMs);
+            press(dialog, "testButton");
+            auto* label = dialog.findChild<QLabel*>("verdictSentence");
+            QTRY_COMPARE_WITH_TIMEOUT(
+                label->text(), QStringLiteral("Nothing listens at %1.").arg(address), kTimeoutMs);
+            QVERIFY(!dialog.findChild<QLabel*>("verdictEvidence")->text().isEmpty());
+            QVERIFY(dialog.findChild<DiagnosisPanel*>()->isVisible());
+        });
+
+        QTest::mouseClick(recent.viewport(), Qt::LeftButton, {},
+                          recent.visualItemRect(recent.item(0)).center());
+        QTRY_VERIFY_WITH_TIMEOUT(strip().isVisible(), kTimeoutMs);
+        QVERIFY2(failureText().contains(address), qPrintable(failureText()));
+        QCOMPARE(m_fixture->window->windowTitle(),
+                 QStringLiteral("prod-eu (production) - Swimscope"));
+        QVERIFY(m_fixture->find<QLabel>("stripProduction").isVisible());
+        QCOMPARE(findUnnamedWidgets(*m_fixture->window).join('\n'), QString());
+
+        startPeer(address, {QByteArray(32, 'k')});
+        press(strip(), "retryButton");
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().observerCount() > 0, kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!strip().isVisible(), kTimeoutMs);
+        QCOMPARE(m_fixture->aliveCount(), 1);
+        QTRY_COMPARE_WITH_TIMEOUT(m_peer->nodes().nodeNames().size(), 1, kTimeoutMs);
+    }
+
+    void diagnosesFailedJoin() {
+        ConnectionSettings settings;
+        settings.mode = AccessMode::Join;
+        settings.name = "scope";
+        settings.bind = anyPort(12);
+        settings.timing = "local";
+        settings.seeds = QStringList{closedAddress(13)};
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(strip().isVisible(), kTimeoutMs);
+        QVERIFY2(failureText().contains("Nothing listens"), qPrintable(failureText()));
+        startPeer(closedAddress(13));
+        press(strip(), "retryButton");
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!strip().isVisible(), kTimeoutMs);
+    }
+
+    void diagnosesAgainOnRequest() {
+        ConnectionSettings settings;
+        settings.mode = AccessMode::ObserveTcp;
+        settings.seeds = QStringList{closedAddress(14)};
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(strip().isVisible(), kTimeoutMs);
+        auto& button = *strip().findChild<QPushButton*>("diagnoseButton");
+        button.click();
+        QVERIFY(!button.isEnabled());
+        QTRY_VERIFY_WITH_TIMEOUT(button.isEnabled(), kTimeoutMs);
+        QVERIFY(strip().isVisible());
+    }
+
+    void connectActionOpensBlankConnection() {
+        withConnectionDialog([](ConnectionDialog& dialog) {
+            type(dialog, "titleEdit", "lab");
+            type(dialog, "seedsEdit", closedAddress(15));
+            type(dialog, "keysEdit", key());
+            press(dialog, "saveButton");
+            dialog.accept();
+        });
+        QVERIFY(m_fixture->bridge->isRunning());
+        QCOMPARE(m_fixture->window->windowTitle(), QStringLiteral("lab - Swimscope"));
+        withConnectionDialog([](ConnectionDialog& dialog) {
+            const ClusterProfile fresh = dialog.profile();
+            QCOMPARE(fresh.id + fresh.name + fresh.settings.seeds.join(','), QString());
+            QVERIFY(fresh.settings.keys.isEmpty());
+        });
+        // To change the one that runs is another button.
+        withConnectionDialog(
+            [](ConnectionDialog& dialog) {
+                QCOMPARE(dialog.profile().name, QStringLiteral("lab"));
+                QCOMPARE(dialog.profile().settings.keys.size(), 1);
+            },
+            "clusterButton");
+    }
+
+    void startsProfileWithExplicitKeys() {
+        startPeer(closedAddress(16), {QByteArray(32, 'k')});
+        ClusterProfile profile;
+        profile.name = "lab";
+        profile.settings.mode = AccessMode::ObserveTcp;
+        profile.settings.seeds = QStringList{closedAddress(16)};
+        QCOMPARE(m_fixture->profiles->save(profile), QString());
+        m_fixture->window->startProfile(profile.id, {QByteArray(32, 'k')});
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().observerCount() > 0, kTimeoutMs);
+        QVERIFY(m_fixture->keyring.entries.isEmpty());
+    }
+
+    void promptsForMissingKeyFromEveryEntryPoint() {
+        const QString address = closedAddress(17);
+        startPeer(address, {QByteArray(32, 'k')});
+        m_fixture->keyring.forcedResult = SecretService::Status::NoService;
+        withConnectionDialog([&](ConnectionDialog& dialog) {
+            type(dialog, "titleEdit", "lab");
+            type(dialog, "seedsEdit", address);
+            type(dialog, "keysEdit", key());
+            press(dialog, "saveButton");
+        });
+        ConnectionSettings unsaved;
+        unsaved.mode = AccessMode::ObserveTcp;
+        unsaved.seeds = QStringList{address};
+        unsaved.keys = {QByteArray(32, 'k')};
+        QCOMPARE(m_fixture->window->startSession(unsaved), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->window->close(), kTimeoutMs);
+        m_fixture->close();
+        m_fixture->open();
+
+        const QString saved = m_fixture->profiles->profiles().first().id;
+        const auto openRecent = [this](int row) {
+            auto& recent = m_fixture->find<QListWidget>("recentList");
+            Q_EMIT recent.itemActivated(recent.item(row));
+        };
+        const auto fromTheMenu = [this] {
+            auto& menu = m_fixture->find<QMenu>("savedMenu");
+            Q_EMIT menu.aboutToShow();
+            menu.actions().first()->trigger();
+        };
+        QCOMPARE(m_fixture->find<QListWidget>("recentList").count(), 2);
+        const std::vector<std::function<void()>> entryPoints{
+            [&] { openRecent(0); }, [&] { openRecent(1); }, fromTheMenu,
+            [&] { m_fixture->window->startProfile(saved, {}); }};
+        for (const auto& open : entryPoints) {
+            QString hint;
+            QString failure;
+            QString focused;
+            onNextDialog("connectionDialog", [&](QWidget& dialog) {
+                hint = dialog.findChild<QLabel*>("keysHint")->text();
+                failure = dialog.findChild<QLabel*>("connectionFailure")->text();
+                focused = dialog.focusWidget()->objectName();
+                static_cast<ConnectionDialog&>(dialog).reject();
+            });
+            open();
+            QTRY_VERIFY2_WITH_TIMEOUT(hint.contains("type it again"), qPrintable(hint), kTimeoutMs);
+            QCOMPARE(focused, QStringLiteral("keysEdit"));
+            // The name can be changed while that stands there.
+            QCOMPARE(failure, QStringLiteral("The key of this connection is missing"));
+            QVERIFY(!m_fixture->bridge->isRunning());
+        }
+
+        // Without it one goes on by choice only.
+        onNextDialog("connectionDialog", [this](QWidget& dialog) {
+            onNextDialog("confirmDialog", [this](QWidget& question) {
+                onNextDialog("connectionDialog", [](QWidget& again) {
+                    type(static_cast<ConnectionDialog&>(again), "keysEdit", key());
+                    press(again, "connectButton");
+                });
+                press(question, "confirmCancel");
+            });
+            press(dialog, "connectButton");
+        });
+        fromTheMenu();
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().observerCount() > 0, kTimeoutMs);
+    }
+};
+
+SWIMSCOPE_GUI_TEST(ConnectionControllerTest)
+#include "connection_controller_test.moc"

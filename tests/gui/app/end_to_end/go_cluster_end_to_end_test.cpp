@@ -1,0 +1,98 @@
+#include <QComboBox>
+#include <QPlainTextEdit>
+#include <QProcess>
+#include <QPushButton>
+#include <QToolButton>
+#include <QtTest>
+
+#include "gui/models/status/findings_model.h"
+#include "gui/pages/frame/side_bar.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+/// Joins the main window to two Go memberlist programs (tests/interop/gopeer).
+class GoClusterEndToEndTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<WindowFixture> m_fixture;
+    QProcess m_peer;
+    /// Keeps the cluster reachable after m_peer is killed.
+    QProcess m_otherPeer;
+    QByteArray m_peerOutput;
+
+    bool hasPeerPrinted(const QByteArray& text) {
+        return (m_peerOutput += m_peer.readAll()).contains(text);
+    }
+    const NodeRecord& peerRecord() const { return *m_fixture->bridge->nodes().record("go"); }
+
+private Q_SLOTS:
+    void init() {
+        m_peerOutput.clear();
+        const QString program = QCoreApplication::applicationDirPath() + "/../tests/interop/gopeer";
+        m_peer.start(program, {"-name", "go", "-bind", ownHost(1), "-meta", "zone=a"});
+        QVERIFY2(m_peer.waitForStarted(), "the target swimscope_gopeer is not built");
+        QTRY_VERIFY_WITH_TIMEOUT(hasPeerPrinted("started"), kTimeoutMs);
+        m_otherPeer.start(program, {"-name", "other", "-bind", ownHost(3), "-join", ownHost(1)});
+        QTRY_VERIFY_WITH_TIMEOUT(hasPeerPrinted("other"), kTimeoutMs);
+        m_fixture = std::make_unique<WindowFixture>();
+        ConnectionSettings settings;
+        settings.mode = AccessMode::Join;
+        settings.name = "scope";
+        settings.bind = anyPort(2);
+        settings.timing = "local";
+        settings.seeds = QStringList{ownHost(1) + ":7946"};
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 3, kTimeoutMs);
+    }
+
+    void cleanup() {
+        m_fixture.reset();
+        for (QProcess* peer : {&m_peer, &m_otherPeer}) {
+            peer->kill();
+            peer->waitForFinished();
+        }
+    }
+
+    void showsMetadataAndRtt() {
+        QCOMPARE(peerRecord().meta, swimscope::base::toBytes("zone=a"));
+        QTRY_VERIFY_WITH_TIMEOUT(peerRecord().lastRtt().has_value(), kTimeoutMs);
+        QVERIFY(m_fixture->bridge->nodes().record("scope")->tags.contains("swimscope"));
+    }
+
+    void deliversATypedMessageUnchanged() {
+        m_fixture->window->showView(SideBar::Messages);
+        m_fixture->find<QToolButton>("sendingPill").click();
+        m_fixture->find<QComboBox>("targetNode").setCurrentText("go");
+        auto& editor = m_fixture->find<QPlainTextEdit>("payloadText");
+        auto& send = m_fixture->find<QPushButton>("sendButton");
+        for (const char* mode : {"how0", "how1"}) {
+            const QByteArray typed = QByteArray(" {\"via\": \"") + mode + "\"} ";
+            editor.clear();
+            QTest::keyClicks(&editor, QString::fromUtf8(typed));
+            m_fixture->find<QToolButton>(mode).click();
+            QTRY_VERIFY_WITH_TIMEOUT(send.isEnabled(), kTimeoutMs);
+            QTest::mouseClick(&send, Qt::LeftButton);
+            QTRY_VERIFY_WITH_TIMEOUT(hasPeerPrinted('"' + typed.toHex() + '"'), kTimeoutMs);
+        }
+    }
+
+    void acknowledgingACrashKeepsTheNodeDead() {
+        const ClusterHeadline& headline = m_fixture->bridge->findings().headline();
+        auto& button = m_fixture->find<QPushButton>("headlineAcknowledge");
+        m_peer.kill();
+        QTRY_VERIFY_WITH_TIMEOUT(button.isVisible(), kTimeoutMs);
+        button.click();
+        QTRY_VERIFY_WITH_TIMEOUT(peerRecord().isAcknowledged(), kTimeoutMs);
+        QCOMPARE(peerRecord().state(), MemberState::Dead);
+        QVERIFY(headline.level() != ClusterHeadline::Level::Healthy);
+        button.click();
+        QTRY_VERIFY_WITH_TIMEOUT(!peerRecord().isAcknowledged(), kTimeoutMs);
+        QCOMPARE(peerRecord().state(), MemberState::Dead);
+    }
+};
+
+SWIMSCOPE_GUI_TEST(GoClusterEndToEndTest)
+#include "go_cluster_end_to_end_test.moc"

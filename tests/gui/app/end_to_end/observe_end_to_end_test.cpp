@@ -1,0 +1,167 @@
+#include <QClipboard>
+#include <QComboBox>
+#include <QGuiApplication>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QLabel>
+#include <QLineEdit>
+#include <QProcess>
+#include <QPushButton>
+#include <QtTest>
+
+#include "gui/app/window/screenshot_tour.h"
+#include "gui/models/member_views/member_views_model.h"
+#include "gui/models/status/findings_model.h"
+#include "gui/pages/connect/connection_dialog.h"
+#include "gui/pages/frame/side_bar.h"
+#include "gui/pages/member_views/member_views_matrix.h"
+#include "gui/pages/member_views/member_views_page.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+namespace swim = swimscope::swim;
+
+/// Three real Serf agents, watched through the window as an operator would: nothing but the dialog,
+/// the keys and what stands on the screen.
+class ObserveEndToEndTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<WindowFixture> m_fixture;
+    std::vector<std::unique_ptr<QProcess>> m_agents;
+
+    void startAgent(int number) {
+        auto agent = std::make_unique<QProcess>();
+        agent->setProcessChannelMode(QProcess::MergedChannels);
+        QStringList arguments{QStringLiteral("agent"), QStringLiteral("-node=s%1").arg(number),
+                              QStringLiteral("-bind=%1:7946").arg(ownHost(number)),
+                              QStringLiteral("-rpc-addr=%1:7373").arg(ownHost(number)),
+                              QStringLiteral("-profile=local")};
+        if (number > 1) {
+            arguments << QStringLiteral("-join=%1:7946").arg(ownHost(1));
+        }
+        agent->start(QStringLiteral("serf"), arguments);
+        QVERIFY2(agent->waitForStarted(), "the package serf is not installed");
+        QByteArray output;
+        QTRY_VERIFY_WITH_TIMEOUT((output += agent->readAll()).contains("Serf agent running"),
+                                 kTimeoutMs);
+        m_agents.push_back(std::move(agent));
+    }
+
+    void connectThroughDialog() {
+        QTimer::singleShot(0, this, [] {
+            auto* dialog = qobject_cast<ConnectionDialog*>(QApplication::activeModalWidget());
+            if (dialog == nullptr) {
+                return;
+            }
+            QTest::keyClicks(dialog->findChild<QLineEdit*>("seedsEdit"), ownHost(1));
+            QTest::mouseClick(dialog->findChild<QPushButton*>("connectButton"), Qt::LeftButton);
+        });
+        m_fixture->window->openConnectionDialog([] {
+            ConnectionSettings settings;
+            settings.mode = AccessMode::ObserveTcp;
+            return settings;
+        }());
+    }
+
+    int countOf(MemberState state) const { return m_fixture->bridge->nodes().countByState(state); }
+    MemberViewsPage& memberViewsPage() { return *m_fixture->window->findChild<MemberViewsPage*>(); }
+
+private Q_SLOTS:
+    void init() {
+        for (int number = 1; number <= 3; ++number) {
+            startAgent(number);
+        }
+        m_fixture = std::make_unique<WindowFixture>();
+    }
+
+    void cleanup() {
+        m_fixture.reset();
+        for (const auto& agent : m_agents) {
+            agent->kill();
+            agent->waitForFinished();
+        }
+        m_agents.clear();
+    }
+
+    void detectsAgentFailureAndFirstReporter() {
+        connectThroughDialog();
+        QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Alive), 3, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().observerCount(), 3, kTimeoutMs);
+        QCOMPARE(m_fixture->find<QLabel>("stripWord").text(), QStringLiteral("PEEK"));
+        QVERIFY(!m_fixture->find<QPushButton>("sendButton").isEnabled());
+        const QString summary = ScreenshotTour::summary(*m_fixture->bridge);
+        QVERIFY2(summary.contains("bytes/s") && !summary.contains("packets/s"),
+                 qPrintable(summary));
+
+        m_agents.back()->kill();
+        QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Suspect), 1, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Dead), 1, kTimeoutMs);
+
+        m_fixture->window->showView(SideBar::MemberViews);
+        MemberViewsModel& model = m_fixture->bridge->memberViews();
+        memberViewsPage().selectNode(QStringLiteral("s3"));
+        QTRY_VERIFY_WITH_TIMEOUT(model.rowOf(QStringLiteral("s3")) >= 0, kTimeoutMs);
+        const auto firstReporter = [&] {
+            return model.cellDetails(model.rowOf(QStringLiteral("s3")), 0).firstReporter;
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(!firstReporter().isEmpty(), kTimeoutMs);
+        QVERIFY2(firstReporter() == "s1" || firstReporter() == "s2", qPrintable(firstReporter()));
+
+        QTRY_COMPARE_WITH_TIMEOUT(model.member(model.rowOf(QStringLiteral("s3"))).verdict(),
+                                  swimscope::diagnosis::Verdict::Dead, kTimeoutMs);
+        memberViewsPage().selectNode(QStringLiteral("s3"));
+        m_fixture->find<QAction>("actionCopyJson").trigger();
+        const QByteArray copied = QGuiApplication::clipboard()->text().toUtf8();
+        QVERIFY2(copied.contains("s3") && copied.contains("dead"), copied.constData());
+        QJsonParseError error;
+        QJsonDocument::fromJson(copied, &error);
+        QCOMPARE(error.error, QJsonParseError::NoError);
+    }
+
+    void composerRefusesADirectMessageAfterSerfIsDetected() {
+        ConnectionSettings settings;
+        settings.mode = AccessMode::Join;
+        settings.name = "scope";
+        settings.bind = anyPort(4);
+        settings.timing = "local";
+        settings.seeds = QStringList{ownHost(1)};
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
+        m_fixture->find<QAbstractButton>("sendingPill").click();
+        QTRY_VERIFY_WITH_TIMEOUT(
+            m_fixture->find<QPushButton>("sendButton").toolTip().contains("Serf protocol"),
+            kTimeoutMs);
+    }
+
+    void confirmsMeasurementOncePerSession() {
+        connectThroughDialog();
+        QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Alive), 3, kTimeoutMs);
+        m_fixture->window->showView(SideBar::Connectivity);
+        // Presses Measure and, if that asks anything, the given button; returns the question.
+        const auto measure = [this](const char* answer) {
+            QString question;
+            QTimer::singleShot(0, this, [&question, answer] {
+                if (QWidget* dialog = QApplication::activeModalWidget()) {
+                    question = dialog->findChild<QLabel*>("confirmSentence")->text();
+                    dialog->findChild<QPushButton*>(QLatin1String(answer))->click();
+                }
+            });
+            m_fixture->find<QPushButton>("measureLinks").click();
+            QCoreApplication::processEvents();
+            return question;
+        };
+        const QString question = measure("confirmCancel");
+        QVERIFY2(question.contains("9 datagram"), qPrintable(question));
+        QVERIFY(!measure("confirmDo").isEmpty());
+        QTRY_COMPARE_WITH_TIMEOUT(int(m_fixture->bridge->connectivity().measuredPairs()), 6,
+                                  kTimeoutMs);
+        QCOMPARE(measure("confirmCancel"), QString());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(ObserveEndToEndTest)
+#include "observe_end_to_end_test.moc"
+#include "tests/gui/support/addresses.h"

@@ -1,0 +1,147 @@
+#include "gui/app/platform/desktop_alerts.h"
+
+#include <QAction>
+#include <QDBusConnection>
+#include <QProcess>
+#include <QSettings>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QVariantMap>
+
+#include "gui/models/status/findings_model.h"
+#include "gui/models/status/session_status.h"
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/status_builder.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+namespace {
+
+constexpr int kNotifyTimeoutMs = 60000;
+
+/// The desktop's notification service, as far as programs see it.
+class FakeService final : public QObject {
+    Q_OBJECT
+    Q_CLASSINFO("D-Bus Interface", "org.freedesktop.Notifications")
+
+public:
+    struct Notification {
+        quint32 replaces = 0;
+        QString title;
+        QString body;
+        uint urgency = 0;
+    };
+    QList<Notification> notifications;
+
+public Q_SLOTS:
+    quint32 Notify(const QString&, quint32 replaces, const QString&, const QString& title,
+                   const QString& body, const QStringList&, const QVariantMap& hints, int) {
+        notifications << Notification{replaces, title, body, hints.value("urgency").toUInt()};
+        return 7;
+    }
+    void CloseNotification(quint32) {}
+
+Q_SIGNALS:
+    void ActionInvoked(quint32 id, const QString& action);
+};
+
+}  // namespace
+
+/// With a message bus of its own, so that no desktop hears of it.
+class DesktopAlertsTest : public QObject {
+    Q_OBJECT
+
+    QProcess m_bus;
+    QTemporaryDir m_settings;
+    FakeService m_service;
+    std::unique_ptr<QWidget> m_window;
+    FindingsModel m_findings;
+    SessionStatus m_status;
+    QAction m_enabledAction;
+    DesktopAlerts* m_alerts = nullptr;
+    EventBuilder m_events;
+
+    void startSession(bool demo, LabKind lab) {
+        m_findings.clear();
+        m_status.setStarting(QStringLiteral("x"), demo, AccessMode::ObserveTcp, lab);
+        m_alerts->resetForSession();
+    }
+    void applyStatus(const StatusBuilder& status) {
+        m_findings.apply(m_events.after(1000).add(events::StatusUpdated{status}).take());
+    }
+
+private Q_SLOTS:
+    void initTestCase() {
+        m_bus.start(QStringLiteral("dbus-daemon"),
+                    {QStringLiteral("--session"), QStringLiteral("--nofork"),
+                     QStringLiteral("--print-address")});
+        QVERIFY2(m_bus.waitForStarted(), "the package dbus-daemon is not installed");
+        QVERIFY(m_bus.waitForReadyRead(kNotifyTimeoutMs));
+        const QByteArray address = m_bus.readLine().trimmed();
+        qputenv("DBUS_SESSION_BUS_ADDRESS", address);
+        QDBusConnection desktop =
+            QDBusConnection::connectToBus(QString::fromLatin1(address), QStringLiteral("desktop"));
+        QVERIFY(desktop.registerObject(
+            QStringLiteral("/org/freedesktop/Notifications"), &m_service,
+            QDBusConnection::ExportAllSlots | QDBusConnection::ExportAllSignals));
+        QVERIFY(desktop.registerService(QStringLiteral("org.freedesktop.Notifications")));
+        QSettings::setDefaultFormat(QSettings::IniFormat);
+        QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_settings.path());
+    }
+    void init() {
+        m_service.notifications.clear();
+        m_enabledAction.setCheckable(true);
+        m_window = std::make_unique<QWidget>();
+        m_alerts = new DesktopAlerts(
+            m_findings, m_status, m_enabledAction, [] { return QStringLiteral("prod"); },
+            /*persistent=*/true, *m_window);
+    }
+    void cleanupTestCase() {
+        m_window.reset();
+        m_bus.kill();
+        m_bus.waitForFinished();
+    }
+
+    void notifiesOnceForRealClustersOnly() {
+        const StatusBuilder unhealthy =
+            StatusBuilder()
+                .headline(diagnosis::Severity::Critical, base::phrase("something is wrong"))
+                .dead("<b>in-a-lab</b>");
+        for (const auto& [demo, lab] :
+             {std::pair(true, LabKind::None), std::pair(false, LabKind::Simulation),
+              std::pair(false, LabKind::Live)}) {
+            startSession(demo, lab);
+            applyStatus(unhealthy);
+        }
+        startSession(/*demo=*/false, LabKind::None);
+        applyStatus(StatusBuilder()
+                        .headline(diagnosis::Severity::Critical, base::phrase("something is wrong"))
+                        .dead("<b>db-3</b>"));
+        QTRY_COMPARE_WITH_TIMEOUT(m_service.notifications.size(), 1, kNotifyTimeoutMs);
+        const FakeService::Notification notification = m_service.notifications.first();
+        QCOMPARE(notification.title, QStringLiteral("1 dead, prod"));
+        QCOMPARE(notification.body, QStringLiteral("The member &lt;b&gt;db-3&lt;/b&gt; is gone"));
+
+        QSignalSpy requested(m_alerts, &DesktopAlerts::windowRequested);
+        QTRY_VERIFY_WITH_TIMEOUT((Q_EMIT m_service.ActionInvoked(7, "default"),
+                                  QCoreApplication::processEvents(), !requested.isEmpty()),
+                                 kNotifyTimeoutMs);
+        QCOMPARE(requested.first().value(0).toString(), QStringLiteral("dead <b>db-3</b>"));
+        QCOMPARE(m_service.notifications.size(), 1);
+    }
+
+    void persistsMutesPerCluster() {
+        startSession(/*demo=*/false, LabKind::None);
+        m_alerts->mute(QStringLiteral("dead db-3"), /*muted=*/true);
+        startSession(/*demo=*/true, LabKind::None);
+        QVERIFY(!m_alerts->isMuted(QStringLiteral("dead db-3")));
+        startSession(/*demo=*/false, LabKind::None);
+        QVERIFY(m_alerts->isMuted(QStringLiteral("dead db-3")));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(DesktopAlertsTest)
+#include "desktop_alerts_test.moc"

@@ -1,0 +1,122 @@
+#include <QAbstractButton>
+#include <QMenu>
+#include <QMenuBar>
+
+#include "gui/app/window/main_window.h"
+#include "gui/lab/lab_page.h"
+#include "gui/lab/runs/new_lab_dialog.h"
+#include "gui/pages/connect/connection_dialog.h"
+#include "gui/pages/frame/side_bar.h"
+#include "tests/gui/support/addresses.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+/// Whatever cannot be pressed says why.
+class DisabledReasonsTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<WindowFixture> m_fixture;
+
+    /// A menu as it is when it opens, and whatever opens from it.
+    static void checkMenu(QMenu& menu, QStringList& found) {
+        Q_EMIT menu.aboutToShow();
+        for (const QAction* action : menu.actions()) {
+            // Without a tooltip of its own an action gives its text; a title is no action.
+            const bool lacksToolTip = action->toolTip() == QAction(action->text()).toolTip();
+            if (!action->isEnabled() && action->isVisible() && !action->isSeparator() &&
+                action->objectName() != "faultTitle" && (lacksToolTip || !menu.toolTipsVisible())) {
+                found << menu.objectName() + ": " + action->text();
+            }
+            if (action->menu() != nullptr) {
+                checkMenu(*action->menu(), found);
+            }
+        }
+    }
+    static QString actionsWithoutReason(const QMainWindow& window) {
+        QStringList found;
+        for (const QAction* action : window.menuBar()->actions()) {
+            checkMenu(*action->menu(), found);
+        }
+        return found.join('\n');
+    }
+
+    static QString buttonsWithoutReason(const QWidget& root) {
+        QStringList found;
+        for (const QAbstractButton* button : root.findChildren<QAbstractButton*>()) {
+            if (button->isVisibleTo(&root) && !button->isEnabled() &&
+                (button->toolTip().isEmpty() || button->toolTip() == button->text())) {
+                found << button->parentWidget()->objectName() + ": " + button->objectName();
+            }
+        }
+        return found.join('\n');
+    }
+
+    void checkEveryPage() {
+        for (int view = 0; view < SideBar::ViewCount; ++view) {
+            if (m_fixture->action(qPrintable(QStringLiteral("actionView%1").arg(view)))
+                    .isEnabled()) {
+                m_fixture->window->showView(view);
+                QCOMPARE(actionsWithoutReason(*m_fixture->window), QString());
+                QCOMPARE(buttonsWithoutReason(*m_fixture->window), QString());
+            }
+        }
+    }
+
+private Q_SLOTS:
+    void init() { m_fixture = std::make_unique<WindowFixture>(); }
+    void cleanup() { m_fixture.reset(); }
+
+    void onTheStartPage() {
+        QCOMPARE(actionsWithoutReason(*m_fixture->window), QString());
+        QCOMPARE(buttonsWithoutReason(*m_fixture->window), QString());
+    }
+
+    void duringAndAfterObserveSession() {
+        ConnectionSettings settings;
+        settings.mode = AccessMode::ObserveTcp;
+        settings.seeds = QStringList{closedAddress(31)};
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        checkEveryPage();
+        m_fixture->bridge->stop();
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().phase(), SessionStatus::Phase::Ended,
+                                  kTimeoutMs);
+        checkEveryPage();
+    }
+
+    void inTheDemo() {
+        QCOMPARE(m_fixture->startDemo(2), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 3, kTimeoutMs);
+        for (const QString& node : {m_fixture->peer(), m_fixture->bridge->status().nodeName()}) {
+            m_fixture->window->selectNode(node);
+            checkEveryPage();
+        }
+    }
+
+    void inTheLab() {
+        LabRequest request;
+        request.nodes = 3;
+        QCOMPARE(m_fixture->window->startLab(request), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->lab().hasNodes(), kTimeoutMs);
+        checkEveryPage();
+        for (const int view :
+             {LabPage::Map, LabPage::SpaceTime, LabPage::Compare, LabPage::DisseminationRun}) {
+            m_fixture->window->showLabView(view);
+            QCOMPARE(buttonsWithoutReason(*m_fixture->window), QString());
+        }
+    }
+
+    void inTheDialogs() {
+        ConnectionDialog connection(*m_fixture->profiles, *m_fixture->vault);
+        connection.show();
+        QCOMPARE(buttonsWithoutReason(connection), QString());
+        NewLabDialog lab;
+        lab.show();
+        QCOMPARE(buttonsWithoutReason(lab), QString());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(DisabledReasonsTest)
+#include "disabled_reasons_test.moc"

@@ -1,0 +1,186 @@
+#include <QAbstractButton>
+#include <QAbstractItemView>
+
+#include "gui/app/window/main_window.h"
+#include "gui/lab/lab_page.h"
+#include "gui/lab/runs/new_lab_dialog.h"
+#include "gui/pages/connect/connection_dialog.h"
+#include "gui/pages/frame/side_bar.h"
+#include "gui/widgets/style/eliding_proxy_style.h"
+#include "gui/widgets/style/motion_settings.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/lab_frames.h"
+#include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/status_builder.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/truncated_text.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+/// Who has no mouse reaches everything by Tab, and sees where the focus is.
+class KeyboardTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<WindowFixture> m_fixture;
+
+    MainWindow& window() { return *m_fixture->window; }
+
+    static void processEvents() {
+        for (int i = 0; i < 3; ++i) {
+            QCoreApplication::sendPostedEvents();
+            QCoreApplication::processEvents();
+        }
+    }
+
+    static bool isTabStop(const QWidget& widget, const QWidget& root) {
+        return (widget.focusPolicy() & Qt::TabFocus) && widget.isVisibleTo(&root) &&
+               widget.isEnabled() && widget.window() == root.window() &&
+               widget.focusProxy() == nullptr;
+    }
+
+    /// Keys have nothing to move in there.
+    static bool isEmptyView(const QWidget& stop) {
+        const auto* view = qobject_cast<const QAbstractItemView*>(&stop);
+        return view != nullptr && view->model()->rowCount() == 0;
+    }
+
+    /// What is painted where the focus is shows it.
+    static bool showsFocus(QWidget& stop) {
+        QWidget& around = *stop.window();
+        const QRect area = QRect(stop.mapTo(&around, QPoint()), stop.size()).adjusted(-2, -2, 2, 2);
+        const QImage with = around.grab(area).toImage();
+        stop.clearFocus();
+        processEvents();
+        const QImage without = around.grab(area).toImage();
+        stop.setFocus(Qt::TabFocusReason);
+        processEvents();
+        return with != without;
+    }
+
+    /// Tab by Tab, once around.
+    static QStringList checkTabChain(const QString& context, QWidget& root) {
+        root.activateWindow();
+        if (!QTest::qWaitForWindowActive(&root)) {
+            return {context + ": is not active"};
+        }
+        processEvents();
+        QStringList violations;
+        QList<QWidget*> stops;
+        if (QApplication::focusWidget() == nullptr) {
+            QTest::keyClick(&root, Qt::Key_Tab);
+        }
+        if (QApplication::focusWidget() == nullptr) {
+            return {context + ": Tab leads nowhere"};
+        }
+        while (stops.size() < 200 && !stops.contains(QApplication::focusWidget())) {
+            QWidget* stop = QApplication::focusWidget();
+            stops << stop;
+            if (!stop->isVisible()) {
+                violations << context + ": the focus is on hidden " + widgetPath(*stop);
+            }
+            QTest::keyClick(stop, Qt::Key_Tab);
+            processEvents();
+            QWidget* next = QApplication::focusWidget();
+            if (!isEmptyView(*next) && !showsFocus(*next)) {
+                violations << context + ": no focus to be seen on " + widgetPath(*next);
+            }
+        }
+        for (QWidget* widget : root.findChildren<QWidget*>()) {
+            if (isTabStop(*widget, root) && !stops.contains(widget)) {
+                violations << context + ": Tab does not reach " + widgetPath(*widget);
+            }
+        }
+        return violations;
+    }
+
+    static void verifyNoViolations(const QStringList& violations) {
+        for (const QString& violation : violations) {
+            qWarning("%s", qPrintable(violation));
+        }
+        QCOMPARE(violations.size(), 0);
+    }
+
+private Q_SLOTS:
+    void initTestCase() {
+        ElidingProxyStyle::install(QStringLiteral("Fusion"));
+        applyBodyFont();
+        MotionSettings::instance().setPreference(MotionSettings::Preference::Reduced);
+        ThemeNotifier::instance().apply(ThemeChoice::Light);
+    }
+    void init() {
+        m_fixture = std::make_unique<WindowFixture>();
+        window().resize(1280, 800);
+    }
+    void cleanup() { m_fixture.reset(); }
+
+    void reachesThePagesOfACluster() {
+        SessionBridge& bridge = *m_fixture->bridge;
+        bridge.status().setStarting("scope", /*demo=*/false, AccessMode::Join);
+        EventBuilder events;
+        events.started("scope");
+        for (const char* name : {"scope", "web-1", "web-2", "db-1"}) {
+            events.joined(name);
+        }
+        events.after(2000).suspected("web-2", "db-1").message("web-1", "hello");
+        addPollRound(events, {MemberViewBuilder("web-1").add("web-1").add("db-1"),
+                              MemberViewBuilder("db-1").add("web-1")});
+        const auto reports = events.take();
+        bridge.nodes().apply(reports);
+        bridge.events().apply(reports);
+        bridge.messages().apply(reports);
+        bridge.memberViews().apply(reports);
+        bridge.findings().apply(reports);
+        bridge.connectivity().apply(reports);
+        bridge.status().apply(reports);
+        Q_EMIT bridge.started();
+        processEvents();
+        window().selectNode("web-1");
+        QStringList violations = checkTabChain("first", window());
+        for (int view = SideBar::Nodes; view <= SideBar::Messages; ++view) {
+            window().showView(view);
+            processEvents();
+            violations << checkTabChain(QStringLiteral("page %1").arg(view), window());
+        }
+        verifyNoViolations(violations);
+    }
+
+    void reachesTheWelcomeScreen() { verifyNoViolations(checkTabChain("first screen", window())); }
+
+    void reachesTheLab() {
+        SessionBridge& bridge = *m_fixture->bridge;
+        bridge.status().setStarting({}, /*demo=*/false, AccessMode::Join, LabKind::Simulation);
+        Q_EMIT bridge.labStarting();
+        bridge.lab().setFrame(labFrame(6));
+        Q_EMIT bridge.started();
+        processEvents();
+        bridge.lab().select({2});
+        QStringList violations;
+        for (int view = 0; view < LabPage::ViewCount; ++view) {
+            window().showLabView(view);
+            processEvents();
+            violations << checkTabChain(QStringLiteral("lab %1").arg(view), window());
+        }
+        verifyNoViolations(violations);
+    }
+
+    void reachesTheConnectionDialog() {
+        ConnectionDialog dialog(*m_fixture->profiles, *m_fixture->vault);
+        dialog.show();
+        dialog.findChild<QAbstractButton*>("advancedButton")->click();
+        verifyNoViolations(checkTabChain("connection", dialog));
+    }
+
+    void reachesTheNewLabDialog() {
+        NewLabDialog dialog;
+        dialog.show();
+        verifyNoViolations(checkTabChain("new lab", dialog));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(KeyboardTest)
+#include "keyboard_test.moc"

@@ -1,0 +1,245 @@
+#include <QApplication>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QToolButton>
+#include <functional>
+
+#include "gui/app/window/main_window.h"
+#include "gui/pages/frame/connection_banner.h"
+#include "gui/pages/frame/side_bar.h"
+#include "gui/widgets/confirm_dialog.h"
+#include "tests/gui/support/addresses.h"
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class MainWindowAccessModeTest : public QObject {
+    Q_OBJECT
+
+    using Kind = swimscope::events::ConnectionState::Kind;
+
+    std::unique_ptr<WindowFixture> m_fixture;
+    std::unique_ptr<SessionBridge> m_peer;
+
+    void onNextDialog(std::function<void(QWidget&)> act) {
+        QTimer::singleShot(0, this,
+                           [act = std::move(act)] { act(*QApplication::activeModalWidget()); });
+    }
+    static void press(QWidget& parent, const char* button) {
+        parent.findChild<QAbstractButton*>(QLatin1String(button))->click();
+    }
+    /// Joins, after typing the name where it has to be typed.
+    static void confirm(QWidget& question) {
+        if (auto* name = question.findChild<QLineEdit*>("confirmTyped")) {
+            name->setText("prod-eu");
+        }
+        press(question, "confirmDo");
+    }
+    ClusterProfile saveJoinProfile(bool production) {
+        ClusterProfile profile;
+        profile.name = "prod-eu";
+        profile.production = production;
+        profile.settings.mode = AccessMode::Join;
+        profile.settings.name = "scope";
+        profile.settings.bind = anyPort(21);
+        profile.settings.timing = "local";
+        m_fixture->profiles->save(profile);
+        return profile;
+    }
+    void startWithoutPeers(bool production) {
+        onNextDialog(confirm);
+        m_fixture->window->startProfile(saveJoinProfile(production).id, {});
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().phase(), SessionStatus::Phase::Joined,
+                                  kTimeoutMs);
+    }
+
+    Kind kind() const { return m_fixture->bridge->status().connectionState().kind; }
+    /// A member that anybody runs, and whom it joins.
+    void startPeer(const QStringList& seeds) {
+        ConnectionSettings peerSettings;
+        peerSettings.name = "somebody";
+        peerSettings.bind = anyPort(24);
+        peerSettings.timing = "local";
+        peerSettings.seeds = seeds;
+        m_peer = std::make_unique<SessionBridge>();
+        QCOMPARE(m_peer->start(peerSettings), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(!m_peer->status().address().isEmpty(), kTimeoutMs);
+    }
+    void startWithPeer(bool production) {
+        startWithoutPeers(production);
+        startPeer({m_fixture->bridge->status().address()});
+        QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Joined, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+    }
+    void type(const char* line) {
+        m_fixture->window->setConsoleVisible(true);
+        auto& input = m_fixture->find<QLineEdit>("consoleInput");
+        input.setText(QLatin1String(line));
+        QTest::keyClick(&input, Qt::Key_Return);
+    }
+
+private Q_SLOTS:
+    void init() { m_fixture = std::make_unique<WindowFixture>(); }
+    void cleanup() {
+        m_fixture.reset();
+        m_peer.reset();
+    }
+
+    void observesFromWelcomeScreen() {
+        auto& seed = m_fixture->find<QLineEdit>("welcomeSeed");
+        QTest::keyClicks(&seed, "host:99999");
+        QTest::keyClick(&seed, Qt::Key_Return);
+        QVERIFY(!m_fixture->bridge->isRunning());
+        QVERIFY(m_fixture->find<QLabel>("welcomeProblem").isVisible());
+        seed.clear();
+        QTest::keyClicks(&seed, closedAddress(22));
+        QTest::keyClick(&seed, Qt::Key_Return);
+        QVERIFY(m_fixture->bridge->isRunning());
+        QCOMPARE(m_fixture->find<QLabel>("stripWord").text(), QStringLiteral("PEEK"));
+    }
+
+    void unlockInObserveModeOffersJoin() {
+        ConnectionSettings settings;
+        settings.mode = AccessMode::ObserveTcp;
+        settings.seeds = QStringList{closedAddress(22)};
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        m_fixture->window->showView(SideBar::Messages);
+        auto& unlockButton = m_fixture->find<QPushButton>("unlockButton");
+        QVERIFY(unlockButton.isVisible());
+        QVERIFY(!unlockButton.accessibleDescription().isEmpty());
+        bool opened = false;
+        onNextDialog([&opened](QWidget& dialog) {
+            opened = qobject_cast<ConfirmDialog*>(&dialog) != nullptr;
+            static_cast<QDialog&>(dialog).reject();
+        });
+        unlockButton.click();
+        QVERIFY(opened);
+    }
+
+    void disablesMeasurementForTcpOnlyCluster() {
+        ConnectionSettings settings;
+        settings.mode = AccessMode::ObserveTcp;
+        settings.seeds = QStringList{closedAddress(22)};
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        const auto& measure = m_fixture->find<QPushButton>("measureLinks");
+        QTRY_VERIFY_WITH_TIMEOUT(measure.isEnabled(), kTimeoutMs);
+        EventBuilder events;
+        auto view = *MemberViewBuilder("loki-1").add("loki-1").build(events.instant());
+        view.tcpOnly = true;
+        events.add(swimscope::poller::PollerEvent(swimscope::poller::FetchSucceeded{
+            std::make_shared<const swimscope::poller::MemberView>(std::move(view))}));
+        m_fixture->bridge->status().apply(events.take());
+        QVERIFY(!measure.isEnabled());
+        QVERIFY2(measure.toolTip().contains("TCP"), qPrintable(measure.toolTip()));
+    }
+
+    void joinProfileAlwaysRequiresConfirmation() {
+        const QString profile = saveJoinProfile(true).id;
+        bool typed = false;
+        onNextDialog([&typed](QWidget& dialog) {
+            typed = dialog.findChild<QLineEdit*>("confirmTyped") != nullptr;
+            press(dialog, "confirmCancel");
+        });
+        m_fixture->window->startProfile(profile, {});
+        QVERIFY(typed);
+        QVERIFY(!m_fixture->bridge->isRunning());
+    }
+
+    void lastChosenModeWins() {
+        const auto level = [this] { return m_fixture->bridge->status().connectionState().mode; };
+        startWithoutPeers(false);
+        m_fixture->action("actionContactPeek").trigger();
+        m_fixture->action("actionContactTap").trigger();
+        QTRY_COMPARE_WITH_TIMEOUT(level(), AccessMode::Observe, kTimeoutMs);
+    }
+
+    void cancelsJoinBeforeModeIsReported() {
+        const auto level = [this] { return m_fixture->bridge->status().connectionState().mode; };
+        ConnectionSettings settings;
+        settings.mode = AccessMode::ObserveTcp;
+        settings.name = "scope";
+        settings.bind = anyPort(23);
+        settings.timing = "local";
+        settings.seeds = QStringList{closedAddress(22)};
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        onNextDialog(confirm);
+        m_fixture->action("actionContactJoin").trigger();
+        QCOMPARE(level(), AccessMode::ObserveTcp);
+        m_fixture->action("actionContactPeek").trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(
+            rows(m_fixture->bridge->events(), {1, 2}).contains(QLatin1String("leave scope")),
+            kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(level(), AccessMode::ObserveTcp, kTimeoutMs);
+    }
+
+    /// Nobody can ping us where we say that we are.
+    void refusedJoinCanBeOverridden() {
+        startPeer({});
+        ConnectionSettings settings;
+        settings.mode = AccessMode::Join;
+        settings.name = "scope";
+        settings.bind = anyPort(23);
+        settings.advertise = closedAddress(25);
+        settings.timing = "local";
+        settings.seeds = QStringList{m_peer->status().address()};
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Refused, kTimeoutMs);
+        QVERIFY(m_peer->nodes().record("scope") == nullptr);
+        QCOMPARE(m_fixture->find<QLabel>("stripWord").text(), QStringLiteral("REFUSED"));
+        QCOMPARE(m_fixture->find<QLabel>("statusWho").text(), QStringLiteral("not a member"));
+        QString dialogText;
+        onNextDialog([&dialogText](QWidget& question) {
+            for (const QLabel* label : question.findChildren<QLabel*>()) {
+                dialogText += label->text();
+            }
+            confirm(question);
+        });
+        m_fixture->action("actionContactJoin").trigger();
+        QVERIFY2(dialogText.contains("would accuse us"), qPrintable(dialogText));
+        QTRY_VERIFY_WITH_TIMEOUT(m_peer->nodes().record("scope") != nullptr, kTimeoutMs);
+    }
+
+    void blocksBroadcastWithoutPeers() {
+        startWithoutPeers(false);
+        QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Alone, kTimeoutMs);
+        press(m_fixture->find<ConnectionBanner>("safetyStrip"), "sendingPill");
+        m_fixture->window->showView(SideBar::Messages);
+        m_fixture->find<QAbstractButton>("toEveryone").click();
+        const auto& send = m_fixture->find<QPushButton>("sendButton");
+        QVERIFY(!send.isEnabled());
+        QVERIFY2(send.toolTip().contains("Nobody else"), qPrintable(send.toolTip()));
+        type("broadcast hello");
+        QCOMPARE(QApplication::activeModalWidget(), nullptr);
+        QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);
+    }
+
+    void sendingToProductionRequiresConfirmation() {
+        startWithPeer(true);
+        auto& strip = m_fixture->find<ConnectionBanner>("safetyStrip");
+        onNextDialog([](QWidget& dialog) { press(dialog, "confirmCancel"); });
+        press(strip, "sendingPill");
+        QVERIFY(!strip.isSendingAllowed());
+        onNextDialog([](QWidget& dialog) { press(dialog, "confirmDo"); });
+        press(*m_fixture->window, "unlockButton");
+        QVERIFY(strip.isSendingAllowed());
+    }
+
+    void consoleBroadcastRequiresConfirmation() {
+        startWithPeer(false);
+        press(m_fixture->find<ConnectionBanner>("safetyStrip"), "sendingPill");
+        onNextDialog([](QWidget& dialog) { press(dialog, "confirmCancel"); });
+        type("broadcast hello");
+        QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);
+        onNextDialog([](QWidget& dialog) { press(dialog, "confirmDo"); });
+        type("broadcast hello");
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->messages().rowCount(), 1, kTimeoutMs);
+    }
+};
+
+SWIMSCOPE_GUI_TEST(MainWindowAccessModeTest)
+#include "main_window_access_mode_test.moc"

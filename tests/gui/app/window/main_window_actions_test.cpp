@@ -1,0 +1,289 @@
+#include <QApplication>
+#include <QClipboard>
+#include <QDockWidget>
+#include <QFileDialog>
+#include <QHeaderView>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QLineEdit>
+#include <QTimer>
+#include <QToolButton>
+
+#include "gui/app/window/main_window.h"
+#include "gui/models/logs/console_model.h"
+#include "gui/pages/frame/side_bar.h"
+#include "gui/pages/nodes/node_table_view.h"
+#include "gui/pages/nodes/nodes_page.h"
+#include "gui/pages/row_menu.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/zoom.h"
+#include "tests/gui/support/addresses.h"
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class MainWindowActionsTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<WindowFixture> m_fixture;
+
+    void type(const QString& line) {
+        auto& input = m_fixture->find<QLineEdit>("consoleInput");
+        input.setText(line);
+        QTest::keyClick(&input, Qt::Key_Return);
+    }
+    QString consoleText() { return rows(m_fixture->bridge->console(), {0}).join('\n'); }
+
+private Q_SLOTS:
+    void init() { m_fixture = std::make_unique<WindowFixture>(); }
+    void cleanup() {
+        m_fixture.reset();
+        ThemeNotifier::instance().setDesktopProbe({});
+        Zoom::instance().setPercent(100);
+        ThemeNotifier::instance().apply(ThemeChoice::Light);
+    }
+
+    void restoresAppearance() {
+        m_fixture->window->resize(1280, 800);
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->action("actionDetails").isChecked(), kTimeoutMs);
+        auto* header = m_fixture->find<NodeTableView>("nodeTable").horizontalHeader();
+        header->resizeSection(NodeTableModel::Name, 222);
+        header->hideSection(NodeTableModel::Loss);
+        m_fixture->action("actionDetails").trigger();
+        m_fixture->action("actionThemeDark").trigger();
+        // A remembered size never exceeds the screen, and the smallest screen here has 800 pixels.
+        m_fixture->window->resize(780, 600);
+        m_fixture->bridge->stop();
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().phase(), SessionStatus::Phase::Ended,
+                                  kTimeoutMs);
+        QVERIFY(m_fixture->window->close());
+        m_fixture->close();
+        QCOMPARE(QSettings().value("theme").toString(), QStringLiteral("dark"));
+        m_fixture->open();
+        QCOMPARE(m_fixture->window->size(), QSize(780, 600));
+        header = m_fixture->find<NodeTableView>("nodeTable").horizontalHeader();
+        QCOMPARE(header->sectionSize(NodeTableModel::Name), 222);
+        QVERIFY(header->isSectionHidden(NodeTableModel::Loss));
+        m_fixture->window->resize(1280, 800);
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QVERIFY(!m_fixture->find<QDockWidget>("detailsDock").isVisible());
+    }
+
+    void neverWritesKeysToTheSettings() {
+        ConnectionSettings settings;
+        settings.mode = AccessMode::ObserveTcp;
+        settings.seeds = QStringList{closedAddress(51)};
+        settings.keys = {QByteArray(32, 'k')};
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        m_fixture->bridge->stop();
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().phase(), SessionStatus::Phase::Ended,
+                                  kTimeoutMs);
+        m_fixture->window->close();
+        QSettings stored;
+        stored.sync();
+        QFile file(stored.fileName());
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QByteArray bytes = file.readAll();
+        QVERIFY(bytes.contains(closedAddress(51).toLatin1()));
+        QVERIFY(!bytes.contains(QByteArray(32, 'k')));
+        QVERIFY(!bytes.contains(QByteArray(32, 'k').toBase64()));
+    }
+
+    void repeatedCloseWaitsForLeave() {
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        auto* leaveTicker = m_fixture->window->findChild<QTimer*>("leaveTicker");
+        QVERIFY(leaveTicker != nullptr);
+        m_fixture->window->close();
+        // A second has gone by, as the window counts them.
+        QMetaObject::invokeMethod(leaveTicker, "timeout");
+        m_fixture->window->close();
+        QVERIFY(m_fixture->window->isVisible());
+        QTRY_VERIFY_WITH_TIMEOUT(!m_fixture->window->isVisible(), kTimeoutMs);
+    }
+
+    void leavesGracefullyBeforeClosing() {
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        m_fixture->window->close();
+        QVERIFY(m_fixture->window->isVisible());
+        QCOMPARE(m_fixture->bridge->status().phase(), SessionStatus::Phase::Leaving);
+        QTRY_VERIFY_WITH_TIMEOUT(!m_fixture->window->isVisible(), kTimeoutMs);
+    }
+
+    void copiesRowsAndJoinAddress() {
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        m_fixture->window->selectNode(m_fixture->peer());
+        m_fixture->action("actionCopyRows").trigger();
+        QVERIFY(QApplication::clipboard()->text().contains(m_fixture->peer()));
+        m_fixture->action("actionCopyJson").trigger();
+        QVERIFY(QApplication::clipboard()->text().startsWith("["));
+        m_fixture->action("actionCopyAddress").trigger();
+        QCOMPARE(QApplication::clipboard()->text(), m_fixture->bridge->status().address());
+    }
+
+    void exportsVisibleRows() {
+        QVERIFY(!m_fixture->action("actionExportRows").isEnabled());
+        QCOMPARE(m_fixture->startDemo(2), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 3, kTimeoutMs);
+        m_fixture->find<NodesPage>("nodesView").setFilter("name:" + m_fixture->peer());
+        const QTemporaryDir directory;
+        const QString path = directory.filePath("peers.json");
+        QTimer::singleShot(0, m_fixture->window.get(), [&] {
+            auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
+            QVERIFY(dialog != nullptr);
+            dialog->selectFile(path);
+            QMetaObject::invokeMethod(dialog, "accept");
+        });
+        m_fixture->action("actionExportRows").trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(path), kTimeoutMs);
+        QFile file(path);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QJsonArray rows = QJsonDocument::fromJson(file.readAll()).array();
+        QCOMPARE(rows.size(), 1);
+        QCOMPARE(rows[0].toObject()["node"].toString(), m_fixture->peer());
+        // The next one begins where this one went.
+        QString folder;
+        QString name;
+        QTimer::singleShot(0, m_fixture->window.get(), [&] {
+            auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
+            folder = dialog->directory().path();
+            name = QFileInfo(dialog->selectedFiles().value(0)).fileName();
+            dialog->reject();
+        });
+        m_fixture->action("actionExportRows").trigger();
+        QCOMPARE(QDir(folder).canonicalPath(), QDir(directory.path()).canonicalPath());
+        QCOMPARE(name, "Demo-nodes-" + QDate::currentDate().toString(Qt::ISODate) + ".csv");
+    }
+
+    void showsANodeThatTheFilterHides() {
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        m_fixture->find<NodesPage>("nodesView").setFilter("name:nobody");
+        QCOMPARE(m_fixture->bridge->nodes().rowCount(), 0);
+        Q_EMIT m_fixture->find<RowMenu>("rowMenus").nodeRequested(m_fixture->peer());
+        QCOMPARE(m_fixture->find<NodeTableView>("nodeTable").selectedNode(), m_fixture->peer());
+        QVERIFY(m_fixture->bridge->nodes().rowOf(m_fixture->peer()) >= 0);
+    }
+
+    void fetchesMemberListOnRequest() {
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        Q_EMIT m_fixture->find<RowMenu>("rowMenus").fetchRequested(m_fixture->peer());
+        QTRY_VERIFY_WITH_TIMEOUT(consoleText().contains("lists 2 members"), kTimeoutMs);
+    }
+
+    void stepsThroughTheNodes() {
+        QCOMPARE(m_fixture->startDemo(2), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 3, kTimeoutMs);
+        auto& table = m_fixture->find<NodeTableView>("nodeTable");
+        auto& nodes = m_fixture->bridge->nodes();
+        const auto nameAt = [&](int row) {
+            return nodes.index(row, 0).data(NodeTableModel::NodeNameRole).toString();
+        };
+        m_fixture->window->selectNode(nameAt(0));
+        m_fixture->action("actionNextNode").trigger();
+        QCOMPARE(table.selectedNode(), nameAt(1));
+        m_fixture->action("actionPreviousNode").trigger();
+        m_fixture->action("actionPreviousNode").trigger();
+        QCOMPARE(table.selectedNode(), nameAt(0));
+    }
+
+    void sendLockAppliesToConsole() {
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
+        m_fixture->window->setConsoleVisible(true);
+        m_fixture->find<QToolButton>("sendingPill").click();
+        type("broadcast hello");
+        QVERIFY2(consoleText().contains("Sending is locked"), qPrintable(consoleText()));
+        QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);
+        for (const QString& line : QStringList{
+                 "\"send\" " + m_fixture->peer() + " hi", "se\"nd\" " + m_fixture->peer() + " hi",
+                 "send\t" + m_fixture->peer() + "\thi", "\"broadcast\" hi", "event\tdeploy"}) {
+            m_fixture->bridge->console().clear();
+            type(line);
+            QVERIFY2(consoleText().contains("Sending is locked"), qPrintable(line));
+        }
+        QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);
+        type("members");
+        QTRY_VERIFY_WITH_TIMEOUT(consoleText().contains(m_fixture->peer()), kTimeoutMs);
+        m_fixture->find<QToolButton>("sendingPill").click();
+        type("broadcast hello");
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->messages().rowCount(), 1, kTimeoutMs);
+    }
+
+    void followsDesktopThemeChanges() {
+        bool dark = false;
+        ThemeNotifier::instance().setDesktopProbe([&] { return dark; });
+        m_fixture->action("actionThemeSystem").trigger();
+        QVERIFY(!theme().isDark);
+        const auto desktopChanges = [&](bool toDark) {
+            dark = toDark;
+            QEvent change(QEvent::ThemeChange);
+            QCoreApplication::sendEvent(m_fixture->window.get(), &change);
+        };
+        desktopChanges(true);
+        QVERIFY(theme().isDark);
+        QCOMPARE(QApplication::palette(), Theme::dark().palette());
+        desktopChanges(false);
+        QVERIFY(!theme().isDark);
+        m_fixture->action("actionThemeLight").trigger();
+        desktopChanges(true);
+        QVERIFY(!theme().isDark);
+        m_fixture->action("actionThemeSystem").trigger();
+        QVERIFY(theme().isDark);
+    }
+
+    void themeDetectionKeepsPalette() {
+        m_fixture->action("actionThemeDark").trigger();
+        QEvent change(QEvent::ThemeChange);
+        QCoreApplication::sendEvent(m_fixture->window.get(), &change);
+        QVERIFY(theme().isDark);
+        QCOMPARE(QApplication::palette(), Theme::dark().palette());
+    }
+
+    void zoomsAndPersistsZoom() {
+        const double body = QApplication::font().pointSizeF();
+        m_fixture->action("actionZoomIn").trigger();
+        m_fixture->action("actionZoomIn").trigger();
+        m_fixture->action("actionZoomOut").trigger();
+        QCOMPARE(Zoom::instance().percent(), 110);
+        QVERIFY(qAbs(QApplication::font().pointSizeF() - body * 1.1) < 0.01);
+        QVERIFY(m_fixture->window->close());
+        m_fixture->close();
+        Zoom::instance().setPercent(100);
+        m_fixture->open();
+        QCOMPARE(Zoom::instance().percent(), 110);
+        m_fixture->action("actionZoomReset").trigger();
+        QVERIFY(qAbs(QApplication::font().pointSizeF() - body) < 0.01);
+    }
+
+    void choosesThemes() {
+        m_fixture->action("actionThemeDark").trigger();
+        QVERIFY(theme().isDark);
+        QVERIFY(m_fixture->action("actionThemeDark").isChecked());
+        m_fixture->action("actionThemeLight").trigger();
+        QVERIFY(!theme().isDark);
+    }
+
+    void switchesLanguageImmediately() {
+        m_fixture->action("actionLanguageChinese").trigger();
+        QCOMPARE(m_fixture->translator.language(), QStringLiteral("zh_CN"));
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->action("actionQuit").text() != QStringLiteral("&Quit"),
+                                 kTimeoutMs);
+        m_fixture->action("actionLanguageEnglish").trigger();
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->action("actionQuit").text(), QStringLiteral("&Quit"),
+                                  kTimeoutMs);
+    }
+};
+
+SWIMSCOPE_GUI_TEST(MainWindowActionsTest)
+#include "main_window_actions_test.moc"

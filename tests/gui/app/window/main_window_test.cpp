@@ -1,0 +1,113 @@
+#include "gui/app/window/main_window.h"
+
+#include <QDockWidget>
+#include <QSignalSpy>
+#include <QStackedWidget>
+#include <QTableView>
+
+#include "gui/pages/connect/welcome_page.h"
+#include "gui/pages/frame/connection_banner.h"
+#include "gui/pages/frame/session_pages.h"
+#include "gui/pages/frame/side_bar.h"
+#include "gui/pages/nodes/node_table_view.h"
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+namespace swim = swimscope::swim;
+
+class MainWindowTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<WindowFixture> m_fixture;
+
+    MainWindow& window() { return *m_fixture->window; }
+    int view() { return m_fixture->find<SessionPages>("sessionPages").view(); }
+    void press(Qt::Key key, Qt::KeyboardModifiers modifiers = Qt::NoModifier) {
+        QTest::keyClick(&window(), key, modifiers);
+    }
+
+private Q_SLOTS:
+    void init() {
+        m_fixture = std::make_unique<WindowFixture>();
+        window().activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&window()));
+    }
+    void cleanup() { m_fixture.reset(); }
+
+    void beginsAtTheWelcomeScreen() {
+        QVERIFY(m_fixture->find<QWidget>("welcomeView").isVisible());
+        QVERIFY(!m_fixture->find<QWidget>("viewRail").isVisible());
+        QCOMPARE(window().windowTitle(), QStringLiteral("Swimscope"));
+        QCOMPARE(findUnnamedWidgets(window()).join('\n'), QString());
+    }
+
+    void showsALiveDemo() {
+        QCOMPARE(m_fixture->startDemo(3), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
+        auto& table = m_fixture->find<NodeTableView>("nodeTable");
+        QVERIFY(table.isVisible());
+        QCOMPARE(table.model()->rowCount(), 4);
+        QVERIFY(window().windowTitle().contains("Demo"));
+        QVERIFY(m_fixture->find<ConnectionBanner>("safetyStrip").isSendingAllowed());
+        QTRY_VERIFY_WITH_TIMEOUT(!table.selectedNode().isEmpty(), kTimeoutMs);
+        for (int number = 0; number < SideBar::ViewCount; ++number) {
+            window().showView(number);
+            QCOMPARE(findUnnamedWidgets(window()).join('\n'), QString());
+        }
+    }
+
+    void showsKilledNodeAsDead() {
+        QCOMPARE(m_fixture->startDemo(3), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
+        const QString killed = m_fixture->peer();
+        window().selectNode(killed);
+        QVERIFY(m_fixture->action("actionKill").isEnabled());
+        m_fixture->action("actionKill").trigger();
+        auto& nodes = m_fixture->bridge->nodes();
+        QTRY_COMPARE_WITH_TIMEOUT(nodes.record(killed)->state(), MemberState::Dead, kTimeoutMs);
+        const QModelIndex state = nodes.index(nodes.rowOf(killed), NodeTableModel::StateColumn);
+        QCOMPARE(state.data().toString(), QStringLiteral("dead"));
+        QVERIFY(m_fixture->action("actionRestart").isEnabled());
+        m_fixture->action("actionRestart").trigger();
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
+    }
+
+    void switchesViewsByKey() {
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        press(Qt::Key_2, Qt::ControlModifier);
+        QCOMPARE(view(), int(SideBar::MemberViews));
+        press(Qt::Key_5, Qt::ControlModifier);
+        QCOMPARE(view(), int(SideBar::Events));
+        press(Qt::Key_6, Qt::ControlModifier);
+        QCOMPARE(view(), int(SideBar::Messages));
+        QCOMPARE(m_fixture->find<SideBar>("viewRail").view(), int(SideBar::Messages));
+        press(Qt::Key_1, Qt::ControlModifier);
+        QCOMPARE(view(), int(SideBar::Nodes));
+    }
+
+    void togglesTheDetailsByF9() {
+        window().resize(1280, 800);
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        auto& dock = m_fixture->find<QDockWidget>("detailsDock");
+        QTRY_VERIFY_WITH_TIMEOUT(dock.isVisible(), kTimeoutMs);
+        press(Qt::Key_F9);
+        QVERIFY(!dock.isVisible());
+        press(Qt::Key_F9);
+        QVERIFY(dock.isVisible());
+    }
+
+    void rejectsInvalidBindAddress() {
+        ConnectionSettings settings;
+        settings.bind = "nonsense";
+        const QString error = window().startSession(settings);
+        QVERIFY(!error.isEmpty());
+        QVERIFY(!error.contains('\n'));
+        QVERIFY(m_fixture->find<QWidget>("welcomeView").isVisible());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(MainWindowTest)
+#include "main_window_test.moc"

@@ -1,0 +1,533 @@
+#include <QComboBox>
+#include <QContextMenuEvent>
+#include <QDialog>
+#include <QDockWidget>
+#include <QLabel>
+#include <QLineEdit>
+#include <QListView>
+#include <QMenu>
+#include <QMenuBar>
+#include <QPushButton>
+#include <QRadioButton>
+#include <QRegularExpression>
+#include <QTimer>
+#include <functional>
+
+#include "gui/app/controllers/confirmations.h"
+#include "gui/app/controllers/lab_controller.h"
+#include "gui/app/window/help_dialogs.h"
+#include "gui/app/window/main_window.h"
+#include "gui/app/window/window_menus.h"
+#include "gui/lab/lab_page.h"
+#include "gui/lab/runs/new_lab_dialog.h"
+#include "gui/pages/connect/connection_dialog.h"
+#include "gui/pages/findings/finding_card.h"
+#include "gui/pages/frame/side_bar.h"
+#include "gui/widgets/style/eliding_proxy_style.h"
+#include "gui/widgets/style/motion_settings.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/style/zoom.h"
+#include "tests/gui/support/lab_comparisons.h"
+#include "tests/gui/support/lab_disseminations.h"
+#include "tests/gui/support/lab_frames.h"
+#include "tests/gui/support/lesson_frames.h"
+#include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/status_builder.h"
+#include "tests/gui/support/test_language.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/traces.h"
+#include "tests/gui/support/truncated_text.h"
+#include "tests/gui/support/window_fixture.h"
+#include "tests/support/diagnosis_builder.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+/// Every page, dialog, menu and drop-down in both languages and in a longer one, on a small and on
+/// a usual screen, with names as real clusters have them. QT_SCALE_FACTOR makes it a dense one.
+class TextClippingTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<TestLanguage> m_language;
+    std::unique_ptr<WindowFixture> m_fixture;
+    QSize m_screen;
+    QStringList m_violations;
+    Tooltips m_tooltips = Tooltips::Allowed;
+
+    MainWindow& window() { return *m_fixture->window; }
+
+    /// Almost 70 characters, and what tells them apart stands in the middle; or an ordinary name.
+    std::string nodeName(int number) const {
+        return m_tooltips == Tooltips::NotAllowed
+                   ? "web-" + std::to_string(number)
+                   : "mimir-store-gateway-production-" + std::to_string(number) +
+                         ".mimir-headless.eu-west.cluster.local";
+    }
+
+    static void processEvents() {
+        for (int i = 0; i < 4; ++i) {
+            QCoreApplication::sendPostedEvents();
+            QCoreApplication::processEvents();
+        }
+    }
+
+    /// One line for each offence, after the test's name with the language.
+    void addViolation(const QString& context, const QSize& size, const QString& message) {
+        m_violations << QStringLiteral("%1x%2 %3: %4")
+                            .arg(size.width())
+                            .arg(size.height())
+                            .arg(context, message);
+    }
+
+    void checkWidget(const QString& context, QWidget& root) {
+        processEvents();
+        const QSize available = root.isWindow() ? m_screen : root.size();
+        if (root.width() > available.width() || root.height() > available.height()) {
+            addViolation(context, root.size(), QStringLiteral("is larger than the screen"));
+        }
+        for (const QString& violation : findTruncatedText(root, m_tooltips)) {
+            addViolation(context, root.size(), violation);
+        }
+    }
+
+    void verifyNoViolations() {
+        for (const QString& violation : std::as_const(m_violations)) {
+            qWarning("%s", qPrintable(violation));
+        }
+        QCOMPARE(m_violations.size(), 0);
+    }
+
+    /// Reports to all models, as a session gives them.
+    void applyEvents(EventBuilder& events) {
+        const auto reports = events.take();
+        SessionBridge& bridge = *m_fixture->bridge;
+        bridge.nodes().apply(reports);
+        bridge.events().apply(reports);
+        bridge.messages().apply(reports);
+        bridge.memberViews().apply(reports);
+        bridge.findings().apply(reports);
+        bridge.connectivity().apply(reports);
+        bridge.status().apply(reports);
+    }
+
+    void populateCluster(AccessMode mode) {
+        SessionBridge& bridge = *m_fixture->bridge;
+        bridge.status().setStarting(QString::fromStdString(nodeName(1)), /*demo=*/false, mode);
+        EventBuilder events;
+        events.started(nodeName(1));
+        for (int node = 1; node <= 12; ++node) {
+            events.joined(nodeName(node), 4, "tier=frontend");
+        }
+        events.after(2000).suspected(nodeName(3), nodeName(4)).died(nodeName(5), nodeName(6));
+        events.probeAcked(nodeName(2), 12.5)
+            .message(nodeName(7), "a text that is longer than most");
+        events.userEvent("deploy-" + nodeName(8), "v42");
+        std::vector<MemberViewBuilder> tables;
+        for (int observer = 1; observer <= 6; ++observer) {
+            MemberViewBuilder table(nodeName(observer));
+            for (int node = 1; node <= 12; ++node) {
+                table.add(nodeName(node), node == observer % 4 + 3 ? poller::ReportedState::Dead
+                                                                   : poller::ReportedState::Alive);
+            }
+            tables.push_back(table);
+        }
+        gui::test::addPollRound(events, tables);
+        for (int node = 2; node <= 6; ++node) {
+            poller::LinkProbed probed;
+            probed.from = nodeName(1);
+            probed.to = nodeName(node);
+            probed.rtt = std::chrono::milliseconds(node);
+            probed.verdict = node % 2 == 0 ? poller::LinkProbed::Verdict::Reachable
+                                           : poller::LinkProbed::Verdict::Unreachable;
+            events.add(poller::PollerEvent{probed});
+            std::swap(probed.from, probed.to);
+            probed.verdict = poller::LinkProbed::Verdict::Reachable;
+            events.add(poller::PollerEvent{probed});
+        }
+        poller::PollProgress progress;
+        progress.known = progress.answered = 240;
+        progress.elapsed = std::chrono::milliseconds(12400);
+        progress.done = true;
+        events.add(poller::PollerEvent{progress});
+        events.add(poller::PollerEvent{poller::FetchFailed{}});
+        auto status = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
+        const diagnosis::ClusterStatusRef findings =
+            StatusBuilder().dead(nodeName(5)).deadWithoutAddress(nodeName(6)).build();
+        status->findings = findings->findings;
+        status->headline.severity = diagnosis::Severity::Warning;
+        status->headline.text = base::phrase("{0} is dead since a while, and {1} says otherwise",
+                                             nodeName(5), nodeName(6));
+        events.add(events::StatusUpdated{status});
+        applyEvents(events);
+        bridge.console().add(ConsoleModel::Input, QStringLiteral("ping nobody"));
+        bridge.console().add(ConsoleModel::Failure, QStringLiteral("nobody is not known"));
+        Q_EMIT bridge.started();
+        processEvents();
+        window().selectNode(QString::fromStdString(nodeName(3)));
+    }
+
+    std::shared_ptr<sim::LabFrame> makeFrameWithLongNames(int nodes) {
+        auto frame = labFrame(nodes);
+        auto identities = std::make_shared<std::vector<sim::LabIdentity>>();
+        for (int node = 1; node <= nodes; ++node) {
+            identities->push_back({nodeName(node), {base::IpAddress::v4(127, 0, 0, 1), 7946}});
+        }
+        frame->identities = identities;
+        frame->now = labSecond(5.5);
+        frame->end = labSecond(15);
+        frame->dissemination = labDissemination();
+        frame->comparison = labComparison(2, 12);
+        frame->trace = suspicionAndRefutation();
+        frame->options = std::make_shared<const sim::LabOptions>(labOptions());
+        return frame;
+    }
+
+    void populateLab() {
+        SessionBridge& bridge = *m_fixture->bridge;
+        bridge.status().setStarting({}, /*demo=*/false, AccessMode::Join, LabKind::Simulation);
+        Q_EMIT bridge.labStarting();
+        EventBuilder events;
+        for (int node = 1; node <= 6; ++node) {
+            events.joined(nodeName(node));
+        }
+        applyEvents(events);
+        bridge.lab().setFrame(makeFrameWithLongNames(12));
+        Q_EMIT bridge.started();
+        processEvents();
+        bridge.lab().select({2});
+    }
+
+    void checkDialog(const QString& context, const std::function<void()>& open) {
+        QTimer::singleShot(0, this, [this, context] {
+            auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
+            checkDialog(context, *dialog);
+            dialog->reject();
+        });
+        open();
+    }
+
+    /// A window manager leaves a dialog what the screen has.
+    void checkDialog(const QString& context, QDialog& dialog) {
+        constexpr int kTitleBar = 32;
+        // Until then the display may still tell of sizes that it had before it was laid out.
+        QVERIFY(QTest::qWaitForWindowExposed(&dialog, kTimeoutMs));
+        dialog.resize(dialog.size().boundedTo(m_screen - QSize(0, kTitleBar)));
+        checkWidget(context, dialog);
+        checkComboBoxes(context, dialog);
+    }
+
+    void checkComboBoxes(const QString& context, QWidget& root) {
+        for (QComboBox* choice : root.findChildren<QComboBox*>()) {
+            if (!choice->isVisible() || choice->count() == 0) {
+                continue;
+            }
+            choice->showPopup();
+            processEvents();
+            const QAbstractItemView& list = *choice->view();
+            const int last = qMin(choice->count(), choice->maxVisibleItems()) - 1;
+            const auto row = [&](int number) {
+                return list.visualRect(choice->model()->index(number, choice->modelColumn()));
+            };
+            if (row(last).bottom() - row(0).top() >= list.viewport()->height()) {
+                addViolation(
+                    context, list.size(),
+                    widgetPath(*choice) + QStringLiteral(" opens without all of its rows"));
+            }
+            for (const QWidget* part : list.window()->findChildren<QWidget*>()) {
+                if (part->inherits("QComboBoxPrivateScroller") && part->isVisible()) {
+                    addViolation(context, list.size(),
+                                 widgetPath(*choice) + QStringLiteral(" hides a row"));
+                }
+            }
+            checkWidget(context + QStringLiteral(" list"), *list.window());
+            choice->hidePopup();
+        }
+    }
+
+    void checkMenu(QMenu& menu) {
+        processEvents();
+        if (menu.sizeHint().height() > m_screen.height()) {
+            addViolation(menu.objectName(), menu.sizeHint(), QStringLiteral("scrolls"));
+        }
+        checkWidget(menu.objectName(), menu);
+        menu.close();
+    }
+
+    /// Where it is opened by the menu key.
+    void checkContextMenu(QWidget& widget) {
+        bool checked = false;
+        QTimer::singleShot(0, this, [this, &checked] {
+            if (auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) {
+                checkMenu(*menu);
+                checked = true;
+            }
+        });
+        QContextMenuEvent event(QContextMenuEvent::Keyboard, widget.rect().center(),
+                                widget.mapToGlobal(widget.rect().center()));
+        QApplication::sendEvent(&widget, &event);
+        processEvents();
+        QVERIFY2(checked, qPrintable(widgetPath(widget)));
+    }
+
+    void saveProfiles() {
+        for (int number = 1; number <= 3; ++number) {
+            ClusterProfile profile;
+            profile.name = QString::fromStdString(nodeName(number));
+            profile.production = number == 1;
+            profile.settings.seeds << profile.name + QStringLiteral(":7946");
+            QCOMPARE(m_fixture->profiles->save(profile), QString());
+        }
+    }
+
+private Q_SLOTS:
+    void initTestCase() {
+        ElidingProxyStyle::install(QStringLiteral("Fusion"));
+        applyBodyFont();
+        MotionSettings::instance().setPreference(MotionSettings::Preference::Reduced);
+        ThemeNotifier::instance().apply(ThemeChoice::Light);
+    }
+
+    void init() {
+        QFETCH_GLOBAL(QString, language);
+        QFETCH_GLOBAL(bool, longer);
+        QFETCH_GLOBAL(QSize, screen);
+        m_violations.clear();
+        m_tooltips = Tooltips::Allowed;
+        m_screen = screen;
+        m_fixture = std::make_unique<WindowFixture>();
+        m_fixture->translator.setLanguage(language);
+        m_language = std::make_unique<TestLanguage>(
+            language, longer ? TestLanguage::Longer : TestLanguage::AsTranslated);
+        QCoreApplication::installTranslator(m_language.get());
+        window().resize(screen);
+        processEvents();
+        QCOMPARE(window().size(), screen);
+    }
+    void cleanup() {
+        m_fixture.reset();
+        m_language.reset();
+    }
+
+    void initTestCase_data() {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<bool>("longer");
+        QTest::addColumn<QSize>("screen");
+        for (const QSize screen : {QSize(1024, 600), QSize(1280, 800)}) {
+            const auto add = [&screen](const char* name, const char* language, bool longer) {
+                QTest::addRow("%s %d", name, screen.width())
+                    << QString::fromLatin1(language) << longer << screen;
+            };
+            add("English", "en", false);
+            add("Chinese", "zh_CN", false);
+            add("longer", "en", true);
+        }
+    }
+
+    void welcomeScreenFits() {
+        checkWidget(QStringLiteral("first screen"), window());
+        saveProfiles();
+        checkWidget(QStringLiteral("first screen with recent clusters"), window());
+        verifyNoViolations();
+    }
+
+    void joinModePagesFit() {
+        populateCluster(AccessMode::Join);
+        for (int view = SideBar::Nodes; view <= SideBar::Messages; ++view) {
+            window().showView(view);
+            checkWidget(QStringLiteral("page %1").arg(view), window());
+            checkComboBoxes(QStringLiteral("page %1").arg(view), window());
+        }
+        window().showView(SideBar::Nodes);
+        window().findChild<QDockWidget*>("detailsDock")->show();
+        checkWidget(QStringLiteral("details"), window());
+        window().setConsoleVisible(true);
+        for (int view = SideBar::Nodes; view <= SideBar::Messages; ++view) {
+            window().showView(view);
+            checkWidget(QStringLiteral("page %1 over the console").arg(view), window());
+        }
+        verifyNoViolations();
+    }
+
+    void observeModePagesFit() {
+        populateCluster(AccessMode::ObserveTcp);
+        for (int view = SideBar::Nodes; view <= SideBar::Messages; ++view) {
+            window().showView(view);
+            checkWidget(QStringLiteral("watched page %1").arg(view), window());
+        }
+        verifyNoViolations();
+    }
+
+    void connectionFailureFits() {
+        m_tooltips = Tooltips::NotAllowed;
+        populateCluster(AccessMode::ObserveTcp);
+        auto failure = swimscope::test::makeEndpointDiagnosis(
+            "10.0.0.1:7946", diagnosis::CauseCode::NothingListens,
+            "The cluster at 10.0.0.1:7946 is encrypted with another key than ours.");
+        failure.advice = base::verbatim(
+            "Enter the key in use; 'serf keys -list' or 'consul keyring -list' on a member counts "
+            "them. A wrong label spoils decryption too.");
+        failure.bytes.assign(111, 0xA5);
+        m_fixture->bridge->status().setFailure(failure);
+        const auto& evidence = m_fixture->find<QLabel>("verdictEvidence");
+        if (!evidence.isVisible()) {
+            m_fixture->find<QPushButton>("verdictToggle").click();
+        }
+        QVERIFY(evidence.isVisible());
+        const QRegularExpression pattern(
+            QStringLiteral("verdict(Sentence|Fix|Evidence|Bytes) .* is cut"));
+        const auto checkFailurePanel = [this, &pattern](const char* context) {
+            processEvents();
+            const QStringList found =
+                findTruncatedText(m_fixture->find<QWidget>("failureStrip"), m_tooltips);
+            for (const QString& violation : found.filter(pattern)) {
+                addViolation(QLatin1String(context), window().size(), violation);
+            }
+        };
+        checkFailurePanel("failed contact");
+        Zoom::instance().setPercent(150);
+        checkFailurePanel("failed contact, zoomed");
+        Zoom::instance().setPercent(100);
+        verifyNoViolations();
+    }
+
+    /// As most see it: a name that everybody can read at once, and what runs for a year already.
+    void typicalPagesFitWithoutToolTips() {
+        QFETCH_GLOBAL(bool, longer);
+        if (longer) {
+            return;
+        }
+        m_tooltips = Tooltips::NotAllowed;
+        for (const AccessMode mode :
+             {AccessMode::ObserveTcp, AccessMode::Observe, AccessMode::Join}) {
+            populateCluster(mode);
+            window().tick();
+            for (int view = SideBar::Nodes; view <= SideBar::Messages; ++view) {
+                window().showView(view);
+                checkWidget(QStringLiteral("ordinary page %1, contact %2").arg(view).arg(int(mode)),
+                            window());
+            }
+            window().showView(SideBar::Findings);
+            auto& card = m_fixture->find<FindingCard>("findingDetails");
+            card.setManualLookup(true);
+            auto& list = m_fixture->find<QListView>("findingsList");
+            for (int row = 0; row < list.model()->rowCount(); ++row) {
+                list.setCurrentIndex(list.model()->index(row, 0));
+                card.setMute(/*available=*/true, /*muted=*/true);
+                checkWidget(QStringLiteral("finding %1").arg(row), window());
+            }
+        }
+        verifyNoViolations();
+    }
+
+    void labViewsFit() {
+        populateLab();
+        for (int view = 0; view < LabPage::ViewCount; ++view) {
+            window().showLabView(view);
+            checkWidget(QStringLiteral("lab %1").arg(view), window());
+            checkComboBoxes(QStringLiteral("lab %1").arg(view), window());
+        }
+        window().showLabView(LabPage::Map);
+        checkContextMenu(m_fixture->find<QWidget>("labMap"));
+        verifyNoViolations();
+    }
+
+    void lessonsAndMessagePanelFit() {
+        populateLab();
+        window().showLabView(LabPage::Map);
+        const auto script = lessonScript();
+        const auto show = [&](int second, bool running, const char* context) {
+            const auto frame = lessonFrame(script, second, running);
+            frame->identities = makeFrameWithLongNames(3)->identities;
+            m_fixture->bridge->lab().setFrame(frame);
+            checkWidget(QLatin1String(context), window());
+        };
+        show(3, true, "lesson, told");
+        show(5, true, "lesson, before the question");
+        show(5, false, "lesson, question");
+        m_fixture->find<QRadioButton>("lessonChoice0").click();
+        checkWidget(QStringLiteral("lesson, predicted"), window());
+        show(13, true, "lesson, judged");
+        const auto frame = makeFrameWithLongNames(12);
+        auto inspection = std::make_shared<sim::LabInspection>();
+        inspection->serial = 88;
+        inspection->message = {88,  sim::MessageKind::Ping, 1, 2, labSecond(5.4), labSecond(5.9),
+                               1234};
+        inspection->parts = {{base::verbatim("ping"),
+                              {{base::verbatim("seqNo"), base::verbatim("88")},
+                               {base::verbatim("node"), base::verbatim(nodeName(2))}}}};
+        frame->inspection = inspection;
+        frame->messages.push_back(inspection->message);
+        m_fixture->bridge->lab().setFrame(frame);
+        QVERIFY(m_fixture->find<QWidget>("messagePanel").isVisible());
+        checkWidget(QStringLiteral("message of the lab"), window());
+        verifyNoViolations();
+    }
+
+    void completionPopupsFit() {
+        populateCluster(AccessMode::Join);
+        window().showView(SideBar::Nodes);
+        m_fixture->action("actionFind").trigger();
+        for (const char* prefix : {"s", "state:", "name:"}) {
+            auto* field = qobject_cast<QLineEdit*>(window().focusWidget());
+            QVERIFY(field != nullptr);
+            field->clear();
+            QTest::keyClicks(field, QLatin1String(prefix));
+            processEvents();
+            QWidget* popup = QApplication::activePopupWidget();
+            QVERIFY2(popup != nullptr, prefix);
+            checkWidget(QStringLiteral("completions of %1").arg(QLatin1String(prefix)), *popup);
+            popup->hide();
+        }
+        verifyNoViolations();
+    }
+
+    void messageBoxesFit() {
+        const QString path = QStringLiteral("/nowhere/") + QString::fromStdString(nodeName(1));
+        checkDialog(QStringLiteral("not opened"),
+                    [&] { window().findChild<LabController*>()->open(path); });
+        verifyNoViolations();
+    }
+
+    void dialogsFit() {
+        saveProfiles();
+        ConnectionDialog connection(*m_fixture->profiles, *m_fixture->vault, &window());
+        connection.show();
+        checkDialog(QStringLiteral("connection"), connection);
+        connection.findChild<QPushButton*>("advancedButton")->click();
+        checkDialog(QStringLiteral("connection, advanced"), connection);
+        connection.hide();
+        NewLabDialog lab({}, &window());
+        lab.show();
+        checkDialog(QStringLiteral("new lab"), lab);
+        lab.hide();
+        checkDialog(QStringLiteral("shortcuts"),
+                    [this] { m_fixture->action("actionShortcuts").trigger(); });
+        checkDialog(QStringLiteral("about"),
+                    [this] { m_fixture->action("actionAbout").trigger(); });
+        ClusterProfile cluster;
+        cluster.name = QString::fromStdString(nodeName(1));
+        cluster.production = true;
+        const ConfirmationContext context(cluster, 240);
+        checkDialog(QStringLiteral("allow sending"),
+                    [&] { confirmAllowSending(context, &window()); });
+        checkDialog(QStringLiteral("join"), [&] { confirmJoin(context, &window()); });
+        checkDialog(QStringLiteral("broadcast"), [&] { confirmBroadcast(context, &window()); });
+        verifyNoViolations();
+    }
+
+    void menusFit() {
+        populateCluster(AccessMode::Join);
+        checkWidget(QStringLiteral("menu bar"), *window().menuBar());
+        for (QMenu* menu : window().menuBar()->findChildren<QMenu*>()) {
+            menu->popup({0, 0});
+            checkMenu(*menu);
+        }
+        checkContextMenu(m_fixture->find<QWidget>("nodeTable"));
+        verifyNoViolations();
+    }
+};
+
+SWIMSCOPE_GUI_TEST(TextClippingTest)
+#include "text_clipping_test.moc"

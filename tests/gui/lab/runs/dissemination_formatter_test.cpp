@@ -1,0 +1,109 @@
+#include "gui/lab/runs/dissemination_formatter.h"
+
+#include <QtTest>
+
+#include "gui/models/lab/lab_model.h"
+#include "tests/gui/support/lab_disseminations.h"
+#include "tests/gui/support/lab_frames.h"
+#include "tests/gui/support/test_program.h"
+
+namespace {
+
+namespace sim = swimscope::sim;
+namespace test = swimscope::gui::test;
+using swimscope::gui::DisseminationFormatter;
+using swimscope::gui::Glyph;
+using swimscope::gui::LabModel;
+
+class DisseminationFormatterTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void describesStartMark() {
+        LabModel model;
+        model.setFrame(test::labFrame(9));
+        const sim::Mark suspicion{test::labSecond(2), 7, sim::MarkKind::Suspected, 3, 5};
+        QCOMPARE(DisseminationFormatter::describeStart(model, suspicion, {}),
+                 QStringLiteral("n-05 suspects n-03"));
+        QCOMPARE(DisseminationFormatter::glyph(suspicion.kind), Glyph::Suspect);
+        const sim::Mark touch{test::labSecond(2), 7, sim::MarkKind::OtherFault, 3, 0};
+        QVERIFY(DisseminationFormatter::describeStart(model, touch, {}).isEmpty());
+        QCOMPARE(DisseminationFormatter::describeStart(model, touch, QStringLiteral("hello")),
+                 QStringLiteral("n-03 tells all: hello"));
+    }
+
+    void everyKindHasTitle() {
+        LabModel model;
+        model.setFrame(test::labFrame(9));
+        auto dissemination = test::labDissemination();
+        dissemination->subject = 4;
+        for (const auto kind :
+             {sim::UpdateKind::Alive, sim::UpdateKind::Suspect, sim::UpdateKind::Dead,
+              sim::UpdateKind::Left, sim::UpdateKind::Text, sim::UpdateKind::Meta}) {
+            dissemination->kind = kind;
+            QVERIFY(DisseminationFormatter::title(model, *dissemination)
+                        .contains(QStringLiteral("n-0")));
+        }
+    }
+
+    void describesProgress() {
+        auto dissemination = test::labDissemination();
+        QVERIFY(DisseminationFormatter::progress(*dissemination)
+                    .startsWith(QStringLiteral("40 of 40")));
+        dissemination->informed = 30;
+        QVERIFY(DisseminationFormatter::progress(*dissemination)
+                    .endsWith(QStringLiteral("it is told no more")));
+        dissemination->supersededCount = 4;
+        QVERIFY(DisseminationFormatter::progress(*dissemination)
+                    .contains(QStringLiteral("4 have newer news")));
+        dissemination->searchProgress = 0.25;
+        QVERIFY(DisseminationFormatter::progress(*dissemination).contains(QStringLiteral("25 %")));
+        dissemination->notFound = true;
+        QVERIFY(
+            DisseminationFormatter::progress(*dissemination).contains(QStringLiteral("branch")));
+    }
+
+    void metricsIncludePredictedValues() {
+        const auto metrics = DisseminationFormatter::metricRows(*test::labDissemination());
+        QCOMPARE(metrics[0].measured, QStringLiteral("0.38 s"));
+        QCOMPARE(metrics[0].expected, QStringLiteral("0.24 s"));
+        QCOMPARE(metrics[4].measured, QStringLiteral("8.0"));
+        QCOMPARE(metrics[4].expected, QStringLiteral("at most 8"));
+    }
+
+    void missingMetricsShowDash() {
+        auto dissemination = test::labDissemination();
+        dissemination->transmissions.reset();
+        dissemination->timeToAll.reset();
+        const auto metrics = DisseminationFormatter::metricRows(*dissemination);
+        QCOMPARE(metrics[2].measured, QStringLiteral("–"));
+        QCOMPARE(metrics[3].measured, QStringLiteral("–"));
+    }
+
+    void linesEndAtAxisEnd() {
+        double end = 0;
+        const auto lines = DisseminationFormatter::chartLines(*test::labDissemination(), end);
+        QCOMPARE(lines.size(), std::size_t(2));
+        QVERIFY(end > 0.78);
+        QCOMPARE(lines[0].points.front().high, 2.5);
+        QCOMPARE(lines[0].points.back().high, 100.0);
+        QCOMPARE(lines[0].points.back().seconds, end);
+        QVERIFY(lines[0].steps);
+        QVERIFY(lines[1].points.back().seconds <= end);
+    }
+
+    void formulaIncludesParameters() {
+        auto dissemination = test::labDissemination();
+        const QString formula = DisseminationFormatter::formula(*dissemination);
+        QVERIFY(formula.contains(QStringLiteral("1 / (1 + 39 e^(-3 t / 0.2 s))")));
+        QVERIFY(!formula.contains(QStringLiteral("more often")));
+        dissemination->transmissions = 10'000;
+        QVERIFY(DisseminationFormatter::formula(*dissemination)
+                    .contains(QStringLiteral("told more often")));
+    }
+};
+
+}  // namespace
+
+SWIMSCOPE_GUI_TEST(DisseminationFormatterTest)
+#include "dissemination_formatter_test.moc"

@@ -1,0 +1,111 @@
+#include "gui/models/connection/recent_clusters.h"
+
+#include <QFile>
+#include <QSettings>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+
+#include "gui/models/connection/profile_store.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+
+class RecentClustersTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<QTemporaryDir> m_directory;
+    std::unique_ptr<ProfileStore> m_store;
+
+    static ConnectionSettings makeSettings(const QString& seed,
+                                           AccessMode mode = AccessMode::ObserveTcp) {
+        ConnectionSettings settings;
+        settings.mode = mode;
+        settings.seeds = QStringList{seed};
+        settings.keys = {QByteArray(32, 'k')};
+        return settings;
+    }
+    QString profile(const QString& name) {
+        ClusterProfile profile;
+        profile.name = name;
+        profile.settings = makeSettings(name + ":1");
+        m_store->save(profile);
+        return profile.id;
+    }
+    static QStringList names(const RecentClusters& recents) {
+        QStringList all;
+        for (const RecentCluster& recent : recents.list(10)) {
+            all << recent.name;
+        }
+        return all;
+    }
+
+private Q_SLOTS:
+    void init() {
+        m_directory = std::make_unique<QTemporaryDir>();
+        QCoreApplication::setOrganizationName("swimscope");
+        QCoreApplication::setApplicationName("swimscope");
+        QSettings::setDefaultFormat(QSettings::IniFormat);
+        QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_directory->path());
+        QSettings().clear();
+        m_store = std::make_unique<ProfileStore>(m_directory->filePath("profiles"));
+    }
+
+    void listsUsedClustersMostRecentFirst() {
+        const QString a = profile("a");
+        profile("b");
+        RecentClusters recents(*m_store);
+        QSignalSpy changed(&recents, &RecentClusters::changed);
+        recents.add(a, makeSettings("a:1"), 1000);
+        recents.add({}, makeSettings("10.0.0.1:7946", AccessMode::Observe), 2000);
+        QCOMPARE(changed.count(), 2);
+        QCOMPARE(names(recents), (QStringList{"10.0.0.1:7946", "a"}));
+        recents.add(a, makeSettings("a:1"), 3000);
+        QCOMPARE(names(recents), (QStringList{"a", "10.0.0.1:7946"}));
+        QCOMPARE(recents.list(1).size(), 1);
+        const QList<RecentCluster> saved = recents.saved();
+        QCOMPARE(saved.size(), 2);
+        QCOMPARE(saved[0].name, QStringLiteral("a"));
+        QCOMPARE(saved[1].name, QStringLiteral("b"));
+        QCOMPARE(saved[1].lastUsedAt, qint64(0));
+        m_store->remove(a);
+        QCOMPARE(names(recents), QStringList{"10.0.0.1:7946"});
+    }
+
+    void persistsWithoutKeys() {
+        {
+            RecentClusters recents(*m_store);
+            ConnectionSettings settings = makeSettings("10.0.0.1:7946", AccessMode::Observe);
+            settings.name = "scope";
+            settings.bind = "10.0.0.9:7946";
+            settings.tags = {{"role", "monitor"}};
+            recents.add({}, settings, 2000);
+            QVERIFY(recents.list(1).first().settings.keys.isEmpty());
+            recents.save();
+        }
+        QSettings().sync();
+        QFile file(QSettings().fileName());
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QVERIFY(!file.readAll().contains(QByteArray(32, 'k').toBase64()));
+        RecentClusters again(*m_store);
+        again.restore();
+        const RecentCluster recent = again.list(1).value(0);
+        QCOMPARE(recent.name, QStringLiteral("10.0.0.1:7946"));
+        QCOMPARE(recent.settings.mode, AccessMode::Observe);
+        QCOMPARE(recent.settings.name, QStringLiteral("scope"));
+        QCOMPARE(recent.settings.bind, QStringLiteral("10.0.0.9:7946"));
+        QCOMPARE(recent.settings.tags.value("role"), QStringLiteral("monitor"));
+        QCOMPARE(recent.lastUsedAt, qint64(2000));
+    }
+
+    void formatsTimeAgo() {
+        QCOMPARE(formatTimeAgo(0, 5000), QString());
+        QCOMPARE(formatTimeAgo(1000, 5000), QStringLiteral("just now"));
+        QCOMPARE(formatTimeAgo(1, 180'001), QStringLiteral("3 min ago"));
+        QCOMPARE(formatTimeAgo(1, 2 * 3'600'000 + 1), QStringLiteral("2 h ago"));
+        QVERIFY(!formatTimeAgo(1, 90'000'000).contains("ago"));
+        QCOMPARE(accessModeLabel(AccessMode::Observe), QStringLiteral("Tap"));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(RecentClustersTest)
+#include "recent_clusters_test.moc"

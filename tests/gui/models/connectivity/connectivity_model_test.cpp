@@ -1,0 +1,253 @@
+#include "gui/models/connectivity/connectivity_model.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QSignalSpy>
+
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/status_builder.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class ConnectivityModelTest : public QObject {
+    Q_OBJECT
+
+    using Verdict = poller::LinkProbed::Verdict;
+
+    static EventBuilder& addProbeResult(EventBuilder& events, const std::string& from,
+                                        const std::string& to, Verdict verdict, int rttMs = -1,
+                                        std::optional<bool> delivers = std::nullopt) {
+        poller::LinkProbed probed;
+        probed.from = from;
+        probed.to = to;
+        probed.verdict = verdict;
+        probed.oneWayDelivered = delivers;
+        if (rttMs >= 0) {
+            probed.rtt = std::chrono::milliseconds(rttMs);
+        }
+        return events.add(poller::PollerEvent{probed});
+    }
+
+private Q_SLOTS:
+    void keepsLatestResultPerPair() {
+        ConnectivityModel model;
+        QSignalSpy changed(&model, &ConnectivityModel::changed);
+        EventBuilder events;
+        addProbeResult(events, "b", "a", Verdict::Reachable, 9);
+        addProbeResult(events, "b", "a", Verdict::Reachable, 4);
+        model.apply(events.take());
+        QCOMPARE(changed.count(), 1);
+        QCOMPARE(model.count(), 2);
+        QCOMPARE(model.name(0), QStringLiteral("a"));
+        QCOMPARE(model.indexOf("b"), 1);
+        QCOMPARE(model.indexOf("nobody"), -1);
+        QCOMPARE(model.link(1, 0)->rttMs, 4.0);
+        QVERIFY(model.link(0, 1) == nullptr);
+        QCOMPARE(model.measuredPairs(), 1);
+        model.clear();
+        QCOMPARE(model.count(), 0);
+    }
+
+    void listsOneWayLinksFirst() {
+        ConnectivityModel model;
+        EventBuilder events;
+        addProbeResult(events, "a", "c", Verdict::Reachable, 45);
+        addProbeResult(events, "a", "b", Verdict::Unreachable);
+        addProbeResult(events, "b", "a", Verdict::Unreachable);
+        addProbeResult(events, "c", "d", Verdict::Unreachable, -1, false);
+        addProbeResult(events, "d", "c", Verdict::Unreachable, -1, true);
+        addProbeResult(events, "a", "c", Verdict::Reachable, 40);
+        addProbeResult(events, "c", "a", Verdict::Reachable, 2);
+        model.apply(events.take());
+        QCOMPARE(model.anomalies().size(), std::size_t{3});
+        QCOMPARE(model.anomalies()[0].kind, LinkAnomaly::OneWay);
+        QCOMPARE(model.anomalies()[0].from, QStringLiteral("c"));
+        QCOMPARE(model.anomalies()[0].to, QStringLiteral("d"));
+        QCOMPARE(model.anomalies()[1].kind, LinkAnomaly::Unreachable);
+        QCOMPARE(model.anomalies()[2].kind, LinkAnomaly::AsymmetricRtt);
+        QCOMPARE(model.anomalies()[2].from, QStringLiteral("a"));
+    }
+
+    void dividesRttsIntoSixLevels() {
+        ConnectivityModel model;
+        EventBuilder events;
+        for (int i = 0; i < 60; ++i) {
+            addProbeResult(events, "n" + std::to_string(i), "m", Verdict::Reachable, i);
+        }
+        model.apply(events.take());
+        QCOMPARE(model.heatThresholds().size(), std::size_t{5});
+        QCOMPARE(model.heatLevel(0), 0);
+        QCOMPARE(model.heatLevel(59), 5);
+        QVERIFY(model.heatLevel(20) < model.heatLevel(40));
+    }
+
+    void similarRttsShareALevel() {
+        ConnectivityModel model;
+        EventBuilder events;
+        for (int i = 0; i < 20; ++i) {
+            addProbeResult(events, "n" + std::to_string(i), "m", Verdict::Reachable, 20 + i % 4);
+        }
+        addProbeResult(events, "far", "m", Verdict::Reachable, 90);
+        model.apply(events.take());
+        QCOMPARE(model.heatLevel(20), 0);
+        QCOMPARE(model.heatLevel(23), 0);
+        QCOMPARE(model.heatLevel(90), 5);
+        model.clear();
+        addProbeResult(events, "a", "m", Verdict::Reachable, 0);
+        addProbeResult(events, "b", "m", Verdict::Reachable, 1);
+        model.apply(events.take());
+        QCOMPARE(model.heatLevel(0.26), model.heatLevel(0.9));
+    }
+
+    void countsUnmeasuredNewNodes() {
+        ConnectivityModel model;
+        EventBuilder events;
+        addProbeResult(events, "a", "b", Verdict::Reachable, 4);
+        model.apply(events.take());
+        auto status = std::make_shared<diagnosis::ClusterStatus>();
+        for (const char* name : {"a", "b", "c", "us"}) {
+            diagnosis::NodeEvaluation member;
+            member.nodeVerdict.verdict = diagnosis::Verdict::Alive;
+            member.joinedAt = events.instant();
+            member.isSwimscope = std::string_view(name) == "us";
+            status->members.append({wire::Identity::create({name}), std::move(member)});
+        }
+        model.apply(events.add(events::StatusUpdated{status}).take());
+        QCOMPARE(model.unmeasuredNodeCount(), 1);
+        addProbeResult(events, "c", "a", Verdict::Reachable, 4);
+        model.apply(events.add(events::StatusUpdated{status}).take());
+        QCOMPARE(model.unmeasuredNodeCount(), 0);
+    }
+
+    void reclassifiesRemeasuredPair() {
+        ConnectivityModel model;
+        EventBuilder events;
+        addProbeResult(events, "a", "b", Verdict::Unreachable, -1);
+        addProbeResult(events, "b", "a", Verdict::Reachable, 2);
+        model.apply(events.take());
+        QCOMPARE(model.anomalies().size(), std::size_t{1});
+        QCOMPARE(model.anomalies()[0].kind, LinkAnomaly::OneWay);
+        addProbeResult(events, "a", "b", Verdict::Reachable, 400);
+        model.apply(events.take());
+        QVERIFY2(model.anomalies().empty(), "one slow ping is no slow way");
+        addProbeResult(events, "a", "b", Verdict::Reachable, 300);
+        model.apply(events.take());
+        QCOMPARE(model.anomalies().size(), std::size_t{1});
+        QCOMPARE(model.anomalies()[0].kind, LinkAnomaly::AsymmetricRtt);
+        addProbeResult(events, "a", "b", Verdict::Reachable, 2);
+        model.apply(events.take());
+        QVERIFY(model.anomalies().empty());
+        QCOMPARE(model.measuredPairs(), qint64{2});
+        QVERIFY(model.heatThresholds().back() < 10);
+        model.clear();
+        QVERIFY(model.heatThresholds().empty());
+    }
+
+    void asymmetryRequiresTwoSlowMeasurements() {
+        ConnectivityModel model;
+        EventBuilder events;
+        const auto measure = [&](int forwardRttMs) {
+            model.beginMeasurement(1);
+            addProbeResult(events, "a", "b", Verdict::Reachable, forwardRttMs);
+            addProbeResult(events, "b", "a", Verdict::Reachable, 2);
+            model.apply(events.commandResult(1, /*ok=*/true, "done").take());
+            return model.anomalies().size();
+        };
+        QCOMPARE(measure(400), std::size_t{0});
+        QCOMPARE(measure(2), std::size_t{0});
+        QCOMPARE(measure(300), std::size_t{0});
+        QCOMPARE(measure(500), std::size_t{1});
+    }
+
+    void newMeasurementReplacesPrevious() {
+        ConnectivityModel model;
+        EventBuilder events;
+        addProbeResult(events, "a", "b", Verdict::Reachable, 3);
+        addProbeResult(events, "gone", "a", Verdict::HelperUnresponsive);
+        model.apply(events.take());
+        QCOMPARE(model.count(), 3);
+        QCOMPARE(model.measuredPairs(), qint64{1});
+        QCOMPARE(model.unansweredPairs(), qint64{1});
+        model.beginMeasurement(7);
+        QVERIFY(model.isMeasuring());
+        QCOMPARE(model.count(), 0);
+        addProbeResult(events, "b", "a", Verdict::Reachable, 3);
+        model.apply(events.commandResult(6, /*ok=*/true, "stopped").take());
+        QVERIFY(model.isMeasuring());
+        QCOMPARE(model.count(), 2);
+        QCOMPARE(model.unansweredPairs(), qint64{0});
+        model.apply(events.commandResult(7, /*ok=*/false, "nobody answers").take());
+        QVERIFY(!model.isMeasuring());
+        QVERIFY(!model.failure().empty());
+    }
+
+    /// What was measured before somebody fell silent is no present link, and nothing odd.
+    void linksOfDownNodeAreStale() {
+        ConnectivityModel model;
+        EventBuilder events;
+        addProbeResult(events, "a", "g", Verdict::Reachable, 4);
+        addProbeResult(events, "g", "a", Verdict::Unreachable);
+        addProbeResult(events, "a", "b", Verdict::Reachable, 4);
+        model.apply(events.take());
+        QCOMPARE(model.anomalies().size(), std::size_t{1});
+        events.after(1000);
+        const auto dead = StatusBuilder().deadWithoutAddress("g", events.instant());
+        model.apply(events.add(events::StatusUpdated{dead}).take());
+        QCOMPARE(model.freshness(0, 2), LinkFreshness::BeforeNodeDown);
+        QCOMPARE(model.freshness(0, 1), LinkFreshness::Current);
+        QVERIFY(model.anomalies().empty());
+        events.after(1000);
+        addProbeResult(events, "a", "g", Verdict::Unreachable);
+        model.apply(events.take());
+        QCOMPARE(model.freshness(0, 2), LinkFreshness::Current);
+        QCOMPARE(model.anomalies().size(), std::size_t{1});
+    }
+
+    void ignoresFailuresDuringConnectionLoss() {
+        ConnectivityModel model;
+        EventBuilder events;
+        addProbeResult(events, "a", "b", Verdict::Reachable, 4);
+        addProbeResult(events, "b", "a", Verdict::Unreachable);
+        model.apply(events.take());
+        events.after(1000);
+        StatusBuilder disconnected;
+        disconnected.recovered("a", {}).recovered("b", {}).connectionLost(events.instant());
+        model.apply(events.add(events::StatusUpdated{disconnected}).take());
+        QCOMPARE(model.freshness(1, 0), LinkFreshness::DuringOutage);
+        events.after(1000);
+        const auto again =
+            StatusBuilder().recovered("a", events.instant()).recovered("b", events.instant());
+        model.apply(events.add(events::StatusUpdated{again}).take());
+        QCOMPARE(model.freshness(1, 0), LinkFreshness::DuringOutage);
+        QCOMPARE(model.freshness(0, 1), LinkFreshness::Current);
+        QVERIFY(model.anomalies().empty());
+        events.after(1000);
+        addProbeResult(events, "b", "a", Verdict::Unreachable);
+        model.apply(events.take());
+        QCOMPARE(model.freshness(1, 0), LinkFreshness::Current);
+        QCOMPARE(model.anomalies().size(), std::size_t{1});
+    }
+
+    void exportsOneRecordPerPair() {
+        ConnectivityModel model;
+        EventBuilder events;
+        addProbeResult(events, "a", "b", Verdict::Reachable, 3);
+        model.apply(events.take());
+        addProbeResult(events, "b", "a", Verdict::HelperUnresponsive, -1);
+        model.apply(events.take());
+        const QJsonArray pairs =
+            QJsonDocument::fromJson(toJson(model.exportRows({0, 1})).toUtf8()).array();
+        QCOMPARE(pairs.size(), 2);
+        QCOMPARE(pairs[0].toObject()["to"].toString(), QStringLiteral("b"));
+        QVERIFY(pairs[0].toObject()["reachable"].toBool());
+        QCOMPARE(pairs[0].toObject()["rttMs"].toDouble(), 3.0);
+        QVERIFY(!pairs[1].toObject().contains("reachable"));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(ConnectivityModelTest)
+#include "connectivity_model_test.moc"

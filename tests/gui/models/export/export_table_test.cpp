@@ -1,0 +1,121 @@
+#include "gui/models/export/export_table.h"
+
+#include <QBuffer>
+#include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+
+class ExportTableTest : public QObject {
+    Q_OBJECT
+
+    /// A table of texts, one a row.
+    static ExportTable makeTable(const std::vector<QVariant>& cells) {
+        return makeExportTable(
+            QStringLiteral("words"),
+            std::vector<ExportField<QVariant>>{{"said", [](const QVariant& cell) { return cell; }}},
+            cells);
+    }
+    static QByteArray csv(const ExportTable& table) {
+        QBuffer buffer;
+        buffer.open(QIODevice::WriteOnly);
+        writeCsv(table, buffer);
+        return buffer.data();
+    }
+    static QByteArray csv(const QVariant& cell) {
+        return csv(makeTable({cell})).mid(qstrlen("said\r\n")).chopped(2);
+    }
+
+private Q_SLOTS:
+    void writesRfc4180Cells_data() {
+        QTest::addColumn<QVariant>("cell");
+        QTest::addColumn<QByteArray>("written");
+        QTest::newRow("plain") << QVariant("web-1") << QByteArray("web-1");
+        QTest::newRow("comma") << QVariant("a, b") << QByteArray("\"a, b\"");
+        QTest::newRow("quotes") << QVariant("say \"hi\"") << QByteArray("\"say \"\"hi\"\"\"");
+        QTest::newRow("lines") << QVariant("a\nb") << QByteArray("\"a\nb\"");
+        QTest::newRow("letters") << QVariant(QString::fromUtf8("köln 北京"))
+                                 << QByteArray("köln 北京");
+        QTest::newRow("unknown") << QVariant() << QByteArray();
+        QTest::newRow("truth") << QVariant(true) << QByteArray("true");
+        QTest::newRow("number") << exportNumber(12.34567) << QByteArray("12.346");
+        QTest::newRow("less than nothing") << QVariant(-3) << QByteArray("-3");
+        QTest::newRow("time") << exportTime(1767323045678)
+                              << QByteArray("2026-01-02T03:04:05.678Z");
+        QTest::newRow("no time") << exportTime(0) << QByteArray();
+        QTest::newRow("list") << QVariant(QStringList{"a", "b"})
+                              << QByteArray(R"("[""a"",""b""]")");
+        QTest::newRow("empty list") << QVariant(QStringList()) << QByteArray();
+    }
+    void writesRfc4180Cells() {
+        QFETCH(QVariant, cell);
+        QTEST(csv(cell), "written");
+    }
+
+    void escapesFormulas() {
+        for (const char* text :
+             {"=1+1", "+1", "-1", "@SUM(A1)", " =1+1", "\t=1+1", "\r@x", "＝1+1", "＠x"}) {
+            const QByteArray cell = csv(QVariant(QString::fromUtf8(text)));
+            QVERIFY2(cell.startsWith('\'') || cell.startsWith("\"'"), text);
+            QVERIFY2(toTsv(makeTable({QString::fromUtf8(text)})).contains("\n'"), text);
+        }
+        QCOMPARE(csv(QVariant("a=1")), QByteArray("a=1"));
+    }
+
+    void jsonOmitsUnknownValues() {
+        const QString text = toJson(makeTable({QStringLiteral("=a"), QVariant(), QVariant(7)}));
+        const QJsonArray rows = QJsonDocument::fromJson(text.toUtf8()).array();
+        QCOMPARE(rows.size(), 3);
+        QCOMPARE(rows[0].toObject()["said"].toString(), QStringLiteral("=a"));
+        QVERIFY(rows[1].toObject().isEmpty());
+        QCOMPARE(rows[2].toObject()["said"].toInt(), 7);
+        QCOMPARE(text.count('\n'), 5);
+    }
+
+    void formatsForClipboard() {
+        QCOMPARE(toTsv(makeTable({QStringLiteral("a\tb\nc")})), QStringLiteral("said\na b c\n"));
+        QCOMPARE(toTsv(makeTable({})), QString());
+        QCOMPARE(toJson(makeTable({})), QString());
+        QCOMPARE(csv(makeTable({})), QByteArray("said\r\n"));
+    }
+
+    void exportsBytesAsTextOrHex() {
+        const auto view = [](const char* text) { return swimscope::base::asBytes(text); };
+        QCOMPARE(exportPrintable(view("hello")).toString(), QStringLiteral("hello"));
+        QVERIFY(!exportHex(view("hello")).isValid());
+        // What turns a line round is seen.
+        QCOMPARE(exportPrintable(view("a\u202eb")).toString(), QStringLiteral("a\\xe2\\x80\\xaeb"));
+        QVERIFY(!exportPrintable(view("\x01\xff")).isValid());
+        QCOMPARE(exportHex(view("\x01\xff")).toString(), QStringLiteral("01ff"));
+        QVERIFY(!exportPrintable({}).isValid() && !exportHex({}).isValid());
+    }
+
+    void choosesFormatByExtension() {
+        const QTemporaryDir directory;
+        const auto saved = [&](const char* name) {
+            const QString path = directory.filePath(QLatin1String(name));
+            const QString error = saveTable(makeTable({QStringLiteral("a")}), path);
+            QFile file(path);
+            return error.isEmpty() && file.open(QIODevice::ReadOnly) ? file.readAll()
+                                                                     : error.toUtf8();
+        };
+        QCOMPARE(saved("a.csv"), QByteArray("said\r\na\r\n"));
+        QCOMPARE(saved("a"), QByteArray("said\r\na\r\n"));
+        QCOMPARE(saved("a.JSON"), QByteArray("[\n{\"said\":\"a\"}\n]\n"));
+    }
+
+    void writeFailureLeavesNoFile() {
+        const QTemporaryDir directory;
+        QVERIFY(!saveTable(makeTable({}), directory.filePath("absent/a.csv")).isEmpty());
+        QVERIFY(QDir(directory.path()).isEmpty());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(ExportTableTest)
+#include "export_table_test.moc"

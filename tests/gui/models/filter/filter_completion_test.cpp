@@ -1,0 +1,57 @@
+#include "gui/models/filter/filter_completion.h"
+
+#include <QtTest>
+
+#include "gui/models/filter/node_filter.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+
+class FilterCompletionTest : public QObject {
+    Q_OBJECT
+
+    static FilterCompletion complete(const QString& text) {
+        return completeFilter(
+            text, {{"web-1", "web 2"}, {{"role", {"db", "web"}}, {"zone", {"a", "b"}}}});
+    }
+
+private Q_SLOTS:
+    void completesFieldsAndTags() {
+        QCOMPARE(complete("st").candidates, (QStringList{"state:", "status:"}));
+        QCOMPARE(complete("st").from, 0);
+        QCOMPARE(complete("state:dead tag").candidates,
+                 (QStringList{"tags:", "tag.role:", "tag.zone:"}));
+        QCOMPARE(complete("state:dead tag").from, 11);
+        QCOMPARE(complete("rt").candidates, QStringList{"rtt>"});
+        QVERIFY(complete("").candidates.isEmpty());
+        QVERIFY(complete("state:dead ").candidates.isEmpty());
+    }
+
+    void completesFieldValues() {
+        QCOMPARE(complete("state:").candidates, NodeFilter::states());
+        QCOMPARE(complete("(!state:s").candidates, QStringList{"suspect"});
+        QCOMPARE(complete("(!state:s").from, 8);
+        QVERIFY(complete("state:suspect").candidates.isEmpty());
+        QCOMPARE(complete("tag.role:").candidates, (QStringList{"db", "web"}));
+        QCOMPARE(complete("zone:").candidates, (QStringList{"a", "b"}));
+        QCOMPARE(complete("name~w").candidates, (QStringList{"web-1", "\"web 2\""}));
+        QCOMPARE(complete("name:\"web ").candidates, QStringList{"\"web 2\""});
+        QVERIFY(complete("rtt>").candidates.isEmpty());
+        QCOMPARE(complete("ag").candidates, QStringList{"agree<"});
+        QCOMPARE(complete("he").candidates, QStringList{"heard>"});
+        QCOMPARE(complete("ac").candidates, QStringList{"accuser:"});
+        QCOMPARE(complete("agree:").candidates, (QStringList{"all", "split"}));
+        QCOMPARE(complete("accuser:w").candidates, (QStringList{"web-1", "\"web 2\""}));
+    }
+
+    void completionsAreValidSyntax() {
+        for (const QString& word : complete("t").candidates + complete("s").candidates) {
+            const bool number = word.endsWith('>');
+            const QString value = word == "state:" ? "dead" : number ? "1" : "x";
+            QCOMPARE(NodeFilter::parse(word + value).error, QString());
+        }
+    }
+};
+
+SWIMSCOPE_GUI_TEST(FilterCompletionTest)
+#include "filter_completion_test.moc"

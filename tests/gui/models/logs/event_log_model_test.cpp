@@ -1,0 +1,370 @@
+#include "gui/models/logs/event_log_model.h"
+
+#include <QAbstractItemModelTester>
+#include <QSignalSpy>
+#include <QTranslator>
+#include <QtTest>
+
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+using swimscope::gui::test::EventBuilder;
+using swimscope::gui::test::kStart;
+using swimscope::gui::test::rows;
+namespace diagnosis = swimscope::diagnosis;
+namespace events = swimscope::events;
+namespace swim = swimscope::swim;
+
+namespace {
+
+/// A language that is easily told from English.
+class UppercaseTranslator final : public QTranslator {
+public:
+    QString translate(const char*, const char* text, const char*, int) const override {
+        return QString::fromUtf8(text).toUpper();
+    }
+    bool isEmpty() const override { return false; }
+};
+
+}  // namespace
+
+class EventLogModelTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<EventLogModel> m_model;
+    std::unique_ptr<QAbstractItemModelTester> m_tester;
+
+    QStringList log() { return rows(*m_model, {EventLogModel::Kind, EventLogModel::Node}); }
+    void applyEvents(EventBuilder& events) { m_model->apply(events.take()); }
+
+private Q_SLOTS:
+    void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
+    void init() {
+        m_tester.reset();
+        m_model = std::make_unique<EventLogModel>();
+        m_tester = std::make_unique<QAbstractItemModelTester>(
+            m_model.get(), QAbstractItemModelTester::FailureReportingMode::QtTest);
+    }
+
+    void appendsABatchAtOnce() {
+        QSignalSpy inserted(m_model.get(), &QAbstractItemModel::rowsInserted);
+        EventBuilder events;
+        applyEvents(events.joined("a").joined("b").probeAcked("a", 1).left("b"));
+        QCOMPARE(log(), (QStringList{"join a", "join b", "leave b"}));
+        QCOMPARE(inserted.count(), 1);
+        applyEvents(events.probeAcked("a", 1));
+        QCOMPARE(inserted.count(), 1);
+    }
+
+    void providesDelegateRoles() {
+        EventBuilder events;
+        applyEvents(events.after(250).died("a"));
+        const QModelIndex cell = m_model->index(0, EventLogModel::Detail);
+        QCOMPARE(cell.data(EventLogModel::SeverityRole).toInt(), int(EventLogModel::Warning));
+        QCOMPARE(cell.data(EventLogModel::NodeNameRole).toString(), QStringLiteral("a"));
+        QCOMPARE(cell.data(EventLogModel::TimeRole).toLongLong(), kStart + 250);
+        QCOMPARE(cell.data(EventLogModel::StateRole).toInt(), int(swim::State::Dead));
+        QVERIFY(m_model->index(0, EventLogModel::Time).data().toString().endsWith(":05.250"));
+        for (int column = 0; column < EventLogModel::ColumnCount; ++column) {
+            QVERIFY(
+                !m_model->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString().isEmpty());
+        }
+    }
+
+    void exportsRawValues() {
+        EventBuilder events;
+        applyEvents(events.after(250).died("a").left("b"));
+        const ExportTable table = m_model->exportRows({1, 0});
+        m_model->clear();
+        QCOMPARE(table.count, 2);
+        const QVariantList cells = table.row(1);
+        const auto cell = [&](const char* field) {
+            return cells[table.fields.indexOf(QLatin1String(field))];
+        };
+        QCOMPARE(cell("at"), exportTime(kStart + 250));
+        QCOMPARE(cell("severity").toString(), QStringLiteral("warning"));
+        QCOMPARE(cell("node").toString(), QStringLiteral("a"));
+        QCOMPARE(cell("state").toString(), QStringLiteral("dead"));
+        QVERIFY(!cell("times").isValid());
+    }
+
+    void cellFilterTextMatchesItsLine() {
+        EventBuilder events;
+        for (int i = 0; i < 3; ++i) {
+            events.addSwimEvent(swim::Rejected{{}, swimscope::base::phrase("no key of ours fits")});
+        }
+        applyEvents(events.joined("a"));
+        QCOMPARE(m_model->rowCount(), 2);
+        for (int column = 0; column < EventLogModel::ColumnCount; ++column) {
+            const QString text =
+                m_model->index(0, column).data(EventLogModel::FilterRole).toString();
+            m_model->setFilter(text);
+            QVERIFY2(m_model->rowCount() > 0, qPrintable(text));
+            m_model->setFilter({});
+        }
+    }
+
+    void escapesMarkupInToolTips() {
+        EventBuilder events;
+        applyEvents(events.suspected("<b>a</b>", "<img src=x>").joined("\xff"));
+        for (int column = 0; column < EventLogModel::ColumnCount; ++column) {
+            const QString tip = m_model->index(0, column).data(Qt::ToolTipRole).toString();
+            QVERIFY2(!tip.contains("<img") && !tip.contains("<b>"), qPrintable(tip));
+        }
+        QCOMPARE(m_model->index(1, 0).data(EventLogModel::NodeNameRole).toString(),
+                 QStringLiteral("\\xff"));
+    }
+
+    void attributesLocalProbes() {
+        EventBuilder events;
+        applyEvents(events.started("me").suspected("a", "me"));
+        QCOMPARE(rows(*m_model, {EventLogModel::Source}), (QStringList{"session", "own probe"}));
+    }
+
+    void filtersAllColumnsIgnoringCase() {
+        EventBuilder events;
+        applyEvents(events.joined("web-1").joined("db-1").suspected("web-1", "db-1"));
+        m_model->setFilter("SUSPECT");
+        QCOMPARE(log(), QStringList{"suspect web-1"});
+        m_model->setFilter("heard from db");
+        QCOMPARE(log(), QStringList{"suspect web-1"});
+        applyEvents(events.died("web-1").left("other"));
+        QCOMPARE(log(), (QStringList{"suspect web-1", "dead web-1"}));
+        QCOMPARE(m_model->totalCount(), 5);
+        m_model->setFilter("");
+        QCOMPARE(m_model->rowCount(), 5);
+    }
+
+    void usesOccurrenceTimeForChanges() {
+        EventBuilder events;
+        const auto happened = events.instant();
+        events.after(60000);
+        applyEvents(events.add(diagnosis::Change{diagnosis::Change::Kind::Died, happened, "a",
+                                                 diagnosis::Severity::Warning,
+                                                 swimscope::base::phrase("nobody reaches it")}));
+        QCOMPARE(log(), QStringList{"dead a"});
+        const QModelIndex cell = m_model->index(0, EventLogModel::Detail);
+        QCOMPARE(cell.data(EventLogModel::TimeRole).toLongLong(), kStart);
+        QCOMPARE(cell.data().toString(), QStringLiteral("Nobody reaches it"));
+        QCOMPARE(cell.data(EventLogModel::StateRole).toInt(), int(swim::State::Dead));
+    }
+
+    void sortsBatchByOccurrenceTime() {
+        EventBuilder events;
+        const auto first = events.instant();
+        events.after(5000);
+        const auto second = events.instant();
+        events.after(5000);
+        const auto died = [](const char* node, swimscope::base::Instant at) {
+            return diagnosis::Change{diagnosis::Change::Kind::Died, at, node,
+                                     diagnosis::Severity::Warning,
+                                     swimscope::base::phrase("nobody reaches it")};
+        };
+        applyEvents(events.add(died("later", second)).add(died("sooner", first)));
+        QCOMPARE(log(), (QStringList{"dead sooner", "dead later"}));
+    }
+
+    void insertsLateChangesInOrder() {
+        EventBuilder events;
+        applyEvents(events.joined("a"));
+        const auto happened = events.after(1000).instant();
+        const auto refused = swim::Rejected{{}, swimscope::base::phrase("no key of ours fits")};
+        applyEvents(events.after(1000).joined("b").addSwimEvent(refused));
+        const auto number = m_model->index(1, 0).data(EventLogModel::NumberRole).toULongLong();
+        diagnosis::Change died{diagnosis::Change::Kind::Died, happened, "c",
+                               diagnosis::Severity::Warning,
+                               swimscope::base::phrase("nobody reaches it")};
+        applyEvents(events.after(1000).addSwimEvent(refused).add(died).joined("d"));
+        QCOMPARE(log(), (QStringList{"join a", "dead c", "join b", "rejected ", "join d"}));
+        QCOMPARE(m_model->rowOf(number), 2);
+        const QString detail = m_model->index(3, EventLogModel::Detail).data().toString();
+        QVERIFY2(detail.contains("(2 times"), qPrintable(detail));
+    }
+
+    void listsNodesOfFinding() {
+        EventBuilder events;
+        diagnosis::Change split{diagnosis::Change::Kind::FindingBegan,
+                                events.instant(),
+                                {},
+                                diagnosis::Severity::Critical,
+                                swimscope::base::phrase("split in two"),
+                                {"db-1", "db-2"}};
+        applyEvents(events.joined("c").add(split));
+        const QModelIndex cell = m_model->index(1, EventLogModel::Node);
+        QCOMPARE(cell.data().toString(), QStringLiteral("db-1, db-2"));
+        QCOMPARE(cell.data(EventLogModel::MembersRole).toStringList(),
+                 (QStringList{"db-1", "db-2"}));
+        m_model->setFilter(cell.data(EventLogModel::FilterRole).toString());
+        QCOMPARE(log(), QStringList{"finding db-1, db-2"});
+    }
+
+    void deduplicatesLocalAndClusterStateChanges() {
+        EventBuilder events;
+        const auto change = [&](const char* node) {
+            return diagnosis::Change{diagnosis::Change::Kind::Died, events.instant(), node,
+                                     diagnosis::Severity::Warning,
+                                     swimscope::base::phrase("nobody reaches it")};
+        };
+        applyEvents(events.died("a").after(2000).add(change("a")).add(change("b")));
+        QCOMPARE(log(), (QStringList{"dead a", "dead b"}));
+        applyEvents(events.after(60000).add(change("a")));
+        QCOMPARE(m_model->rowCount(), 3);
+    }
+
+    void filtersByGroup() {
+        EventBuilder events;
+        applyEvents(events.joined("a")
+                        .userEvent("deploy", "1")
+                        .probeFailed("a")
+                        .add(diagnosis::Change{diagnosis::Change::Kind::FindingBegan,
+                                               events.instant(),
+                                               {},
+                                               diagnosis::Severity::Critical,
+                                               swimscope::base::phrase("split in two")}));
+        m_model->setGroup(EventLogModel::Members);
+        QCOMPARE(log(), QStringList{"join a"});
+        m_model->setGroup(EventLogModel::Findings);
+        QCOMPARE(log(), QStringList{"finding "});
+        m_model->setGroup(EventLogModel::Messages);
+        QCOMPARE(log(), QStringList{"user event "});
+        m_model->setGroup(EventLogModel::All);
+        QCOMPARE(m_model->rowCount(), 4);
+    }
+
+    void dropsOldestLinesAtLimit() {
+        m_tester.reset();
+        EventBuilder events;
+        for (int i = 0; i < EventLogModel::kMaxRows; ++i) {
+            events.left(i % 2 == 0 ? "even" : "odd");
+        }
+        applyEvents(events);
+        m_model->setFilter("odd");
+        QCOMPARE(m_model->rowCount(), EventLogModel::kMaxRows / 2);
+        QSignalSpy removed(m_model.get(), &QAbstractItemModel::rowsRemoved);
+        applyEvents(events.joined("odd-1").joined("new"));
+        QCOMPARE(removed.count(), 1);
+        QCOMPARE(m_model->totalCount(), EventLogModel::kMaxRows);
+        QCOMPARE(m_model->rowCount(), EventLogModel::kMaxRows / 2);
+        QCOMPARE(log().last(), QStringLiteral("join odd-1"));
+        QCOMPARE(log().first(), QStringLiteral("leave odd"));
+        m_model->setFilter("");
+        QCOMPARE(m_model->index(m_model->rowCount() - 1, EventLogModel::Node).data().toString(),
+                 QStringLiteral("new"));
+    }
+
+    void mergesRepeatedRejections() {
+        EventBuilder events;
+        const auto refuse = [&](std::uint8_t host, const char* reason) {
+            swimscope::swim::Rejected event;
+            event.from = {swimscope::base::IpAddress::v4(10, 0, 0, host), 7946};
+            event.reason = swimscope::base::verbatim(reason);
+            events.addSwimEvent(event);
+        };
+        for (int i = 0; i < 1000; ++i) {
+            refuse(1, "bad checksum");
+        }
+        refuse(2, "bad checksum");
+        applyEvents(events);
+        QCOMPARE(m_model->rowCount(), 2);
+        QSignalSpy changed(m_model.get(), &QAbstractItemModel::dataChanged);
+        refuse(1, "bad checksum");
+        refuse(1, "bad checksum");
+        applyEvents(events);
+        QCOMPARE(m_model->rowCount(), 2);
+        QCOMPARE(changed.count(), 1);
+        const QString detail = m_model->index(0, EventLogModel::Detail).data().toString();
+        QVERIFY2(detail.contains("bad checksum (1,002 times"), qPrintable(detail));
+        events.after(61000);
+        refuse(1, "bad checksum");
+        applyEvents(events);
+        QCOMPARE(m_model->rowCount(), 3);
+        QCOMPARE(m_model->index(2, EventLogModel::Detail).data().toString(),
+                 QStringLiteral("bad checksum"));
+    }
+
+    void mergesExcessSourcesIntoOneLine() {
+        EventBuilder events;
+        for (std::uint8_t host = 1; host <= 200; ++host) {
+            swimscope::swim::Rejected event;
+            event.from = {swimscope::base::IpAddress::v4(10, 0, 0, host), 7946};
+            event.reason = swimscope::base::verbatim("bad checksum");
+            events.addSwimEvent(event);
+        }
+        applyEvents(events);
+        QCOMPARE(m_model->rowCount(), int(EventLogModel::kMaxRepeatGroups) + 1);
+        const QModelIndex last = m_model->index(m_model->rowCount() - 1, EventLogModel::Detail);
+        QVERIFY2(last.data().toString().contains("(150 times"), qPrintable(last.data().toString()));
+    }
+
+    void logsOtherNodesOnlyInLab() {
+        m_model->setObserverNames([](events::ObserverId id) { return QString("n-%1").arg(id); });
+        EventBuilder events;
+        applyEvents(events.seenBy(2).joined("a"));
+        QCOMPARE(m_model->rowCount(), 0);
+        applyEvents(
+            events.seenBy(0).add(events::ViewpointChanged{}).seenBy(2).suspected("a", "n-2"));
+        QCOMPARE(log(), (QStringList{"lab ", "suspect a"}));
+        QCOMPARE(m_model->index(1, EventLogModel::Source).data().toString(),
+                 QStringLiteral("n-2, own probe"));
+        m_model->clear();
+        applyEvents(events.joined("b"));
+        QCOMPARE(m_model->rowCount(), 0);
+    }
+
+    void rewindDropsLinesWhileFiltered() {
+        EventBuilder events;
+        applyEvents(events.joined("a").after(1000).joined("b").after(1000).joined("c"));
+        m_model->setFilter("join");
+        events::ViewpointChanged back;
+        back.reason = events::ViewpointChanged::Reason::Jump;
+        back.undoneFrom = swimscope::base::Instant(std::chrono::milliseconds(1000));
+        applyEvents(events.add(back));
+        QCOMPARE(log(), QStringList{"join a"});
+        m_model->setFilter({});
+        QCOMPARE(log(), (QStringList{"join a", "lab "}));
+        applyEvents(events.joined("d"));
+        QCOMPARE(log().last(), QStringLiteral("join d"));
+    }
+
+    void retranslatesLines() {
+        EventBuilder events;
+        swimscope::swim::Rejected event;
+        event.reason = swimscope::base::phrase("the datagram is empty");
+        applyEvents(events.joined("a").addSwimEvent(event).addSwimEvent(event));
+        const auto detail = [&] {
+            return m_model->index(1, EventLogModel::Detail).data().toString();
+        };
+        QVERIFY2(detail().startsWith("the datagram is empty (2 times"), qPrintable(detail()));
+        UppercaseTranslator translator;
+        QCoreApplication::installTranslator(&translator);
+        m_model->retranslate();
+        QCoreApplication::removeTranslator(&translator);
+        QCOMPARE(m_model->index(0, EventLogModel::Kind).data().toString(), QString("JOIN"));
+        QCOMPARE(m_model->index(0, EventLogModel::Node).data().toString(), QString("a"));
+        QVERIFY2(detail().startsWith("THE DATAGRAM IS EMPTY"), qPrintable(detail()));
+        m_model->setFilter("DATAGRAM");
+        QCOMPARE(m_model->rowCount(), 1);
+    }
+
+    void keepsLineNumbersAcrossFilters() {
+        EventBuilder events;
+        applyEvents(events.joined("a").joined("b").left("b"));
+        const auto number = m_model->index(2, 0).data(EventLogModel::NumberRole).toULongLong();
+        m_model->setFilter("leave");
+        QCOMPARE(m_model->rowOf(number), 0);
+        m_model->setFilter("join");
+        QCOMPARE(m_model->rowOf(number), -1);
+    }
+
+    void clears() {
+        EventBuilder events;
+        applyEvents(events.joined("a"));
+        m_model->clear();
+        QCOMPARE(m_model->rowCount(), 0);
+        QCOMPARE(m_model->totalCount(), 0);
+    }
+};
+
+SWIMSCOPE_GUI_TEST(EventLogModelTest)
+#include "event_log_model_test.moc"

@@ -1,0 +1,195 @@
+#include "gui/models/logs/event_text.h"
+
+#include <QtTest>
+
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/support/diagnosis_builder.h"
+
+using namespace swimscope::gui;
+using swimscope::gui::test::EventBuilder;
+using swimscope::gui::test::kStart;
+using swimscope::gui::test::member;
+namespace base = swimscope::base;
+namespace events = swimscope::events;
+namespace swim = swimscope::swim;
+
+class EventTextTest : public QObject {
+    Q_OBJECT
+
+    /// The only report of a story as "kind / node / detail / source / severity".
+    static QString line(EventBuilder& events) {
+        const auto result = makeEventLine(events.take().back(), QStringLiteral("me"));
+        if (!result) {
+            return QStringLiteral("no line");
+        }
+        return QStringList{result->kind, result->node, result->detail, result->source,
+                           QString::number(result->severity)}
+            .join(QStringLiteral(" / "));
+    }
+    static QString line(EventBuilder&& events) { return line(events); }
+
+private Q_SLOTS:
+    void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
+
+    void describesNodeLifecycle() {
+        QCOMPARE(
+            line(EventBuilder().joined("web-1", 3)),
+            QStringLiteral(
+                "join / web-1 / web-1 is alive at 10.0.0.1:7946, incarnation 3 / own member / 0"));
+        QCOMPARE(
+            line(EventBuilder().after(50).suspected("web-1", "db-1", 5000)),
+            QStringLiteral("suspect / web-1 / Suspected by db-1; declared dead in 5.0 s unless "
+                           "it refutes / heard from db-1 / 2"));
+        QCOMPARE(line(EventBuilder().confirmed("web-1", "db-2", 2000)),
+                 QStringLiteral("confirm / web-1 / db-2 suspects it too (confirmation 1); declared "
+                                "dead in 2.0 s / heard from db-2 / 1"));
+        QCOMPARE(line(EventBuilder().refuted("web-1", 4)),
+                 QStringLiteral("refute / web-1 / Answered the suspicion with incarnation 4 / own "
+                                "member / 1"));
+        QCOMPARE(line(EventBuilder().died("web-1")),
+                 QStringLiteral("dead / web-1 / Declared dead by db-1 / heard from db-1 / 2"));
+        QCOMPARE(line(EventBuilder().left("web-1")),
+                 QStringLiteral("leave / web-1 / Left on its own / own member / 0"));
+        QCOMPARE(line(EventBuilder().updated("web-1", "hello")),
+                 QStringLiteral("update / web-1 / Metadata is now: hello / own member / 0"));
+        QCOMPARE(line(EventBuilder().reaped("web-1")),
+                 QStringLiteral("forget / web-1 / Our member has forgotten it / own member / 0"));
+    }
+
+    void logsPushPullButNotPolls() {
+        swim::PushPullDone exchange;
+        QCOMPARE(line(EventBuilder().addSwimEvent(exchange)), QStringLiteral("no line"));
+        exchange.nodes = 3;
+        QVERIFY(line(EventBuilder().addSwimEvent(exchange)).startsWith("push/pull"));
+    }
+
+    void distinguishesLocalProbesFromGossip() {
+        const auto local =
+            makeEventLine(EventBuilder().suspected("web-1", "me").take().front(), "me");
+        QCOMPARE(local->source, QStringLiteral("own probe"));
+        const auto gossip =
+            makeEventLine(EventBuilder().suspected("web-1", "db-1").take().front(), "me");
+        QCOMPARE(gossip->source, QStringLiteral("heard from db-1"));
+    }
+
+    void describesPollerEvents() {
+        namespace poller = swimscope::poller;
+        const auto describe = [](poller::PollerEvent event) {
+            EventBuilder events;
+            events.add(std::move(event));
+            return line(events);
+        };
+        poller::GossipReceived gossip;
+        gossip.kind = poller::GossipKind::Suspect;
+        gossip.node = "web-1";
+        gossip.from = "db-1";
+        gossip.sender = "db-2";
+        gossip.incarnation = 3;
+        QCOMPARE(describe(gossip),
+                 QStringLiteral("suspect / web-1 / db-1 suspects it at incarnation 3 "
+                                "/ heard from db-2 / 2"));
+        gossip.isFirst = false;
+        EventBuilder again;
+        again.add(poller::PollerEvent(gossip));
+        QVERIFY(!makeEventLine(again.take().front(), {}));
+        poller::FetchFailed silent;
+        silent.name = "web-1";
+        silent.reason = base::verbatim("it refused");
+        QVERIFY2(describe(silent).startsWith("unanswered / web-1 / it refused"),
+                 qPrintable(describe(silent)));
+        silent.presumedDown = true;
+        QVERIFY(!makeEventLine(EventBuilder().add(poller::PollerEvent(silent)).take().front(), {}));
+        EventBuilder examined;
+        examined.add(events::EndpointDiagnosed{
+            1, swimscope::test::makeEndpointDiagnosis(
+                   "10.0.0.1:7946", swimscope::diagnosis::CauseCode::Label, "another label")});
+        const QString text = line(examined);
+        QVERIFY2(text.startsWith("diagnosis /  / another label"), qPrintable(text));
+        const events::EndpointDiagnosed corrected{1, {}, /*mended=*/true};
+        QCOMPARE(line(EventBuilder().add(corrected)), QStringLiteral("no line"));
+    }
+
+    void setsStateOnlyForStateChanges() {
+        QCOMPARE(makeEventLine(EventBuilder().died("a").take().front(), {})->state.value(),
+                 swim::State::Dead);
+        QVERIFY(!makeEventLine(EventBuilder().updated("a", "x").take().front(), {})->state);
+        QVERIFY(!makeEventLine(EventBuilder().probeFailed("a").take().front(), {})->state);
+    }
+
+    void usesWallClockTime() {
+        QCOMPARE(makeEventLine(EventBuilder().after(1500).left("a").take().front(), {})->at,
+                 kStart + 1500);
+    }
+
+    void assignsSeverities() {
+        const base::Endpoint other{base::IpAddress::v4(10, 0, 0, 9), 7946};
+        const auto severity = [](EventBuilder events) {
+            return makeEventLine(events.take().front(), QStringLiteral("me"))->severity;
+        };
+        QCOMPARE(severity(EventBuilder().addSwimEvent(swim::Conflict{member("a"), other})),
+                 EventLogModel::Error);
+        QCOMPARE(severity(EventBuilder().addSwimEvent(swim::NameTaken{other})),
+                 EventLogModel::Error);
+        QCOMPARE(severity(EventBuilder().addSwimEvent(swim::Rejected{other, base::verbatim("no")})),
+                 EventLogModel::Warning);
+        QCOMPARE(severity(EventBuilder().addSwimEvent(swim::UdpBlocked{"a"})),
+                 EventLogModel::Warning);
+        QCOMPARE(severity(EventBuilder().notice(events::SessionNotice::Severity::Error, "x")),
+                 EventLogModel::Error);
+        QCOMPARE(severity(EventBuilder().notice(events::SessionNotice::Severity::Warning, "x")),
+                 EventLogModel::Warning);
+        QCOMPARE(severity(EventBuilder().notice(events::SessionNotice::Severity::Info, "x")),
+                 EventLogModel::Info);
+        QCOMPARE(severity(EventBuilder().add(
+                     events::MemberListing{{}, 0, /*resync=*/true, /*lost=*/true})),
+                 EventLogModel::Warning);
+    }
+
+    void describesLocalNodeEvents() {
+        QCOMPARE(line(EventBuilder().addSwimEvent(swim::SelfRefuted{5, "db-1"})),
+                 QStringLiteral("accused / me / db-1 accused us; we answered with incarnation 5 / "
+                                "heard from db-1 / 1"));
+        QCOMPARE(line(EventBuilder().addSwimEvent(swim::HealthChanged{0})),
+                 QStringLiteral("health / me / Our health score is 0, healthy / own member / 0"));
+        QCOMPARE(line(EventBuilder().addSwimEvent(swim::HealthChanged{2})),
+                 QStringLiteral(
+                     "health / me / Our health score is 2: probes wait longer / own member / 1"));
+        QCOMPARE(
+            line(EventBuilder().addSwimEvent(swim::ProbeFailed{"a", 3, 1})),
+            QStringLiteral("probe / a / No answer to our probe; 1 of 3 helpers reported back / "
+                           "own probe / 1"));
+    }
+
+    void describesMessagesAndUserEvents() {
+        QCOMPARE(line(EventBuilder().message("web-1", "hi")),
+                 QStringLiteral("message / web-1 / message, 2 B: hi / web-1 / 0"));
+        QCOMPARE(line(EventBuilder().message("", "hi")),
+                 QStringLiteral("message /  / message, 2 B: hi / 10.0.0.7:7946 / 0"));
+        QCOMPARE(line(EventBuilder().userEvent("deploy", "v42")),
+                 QStringLiteral("user event /  / deploy: v42 / gossip / 0"));
+        QCOMPARE(line(EventBuilder().status("a", "failed")),
+                 QStringLiteral("status / a / Serf calls it failed / Serf / 1"));
+        QCOMPARE(line(EventBuilder().demoNode("demo-1", false)),
+                 QStringLiteral("demo / demo-1 / Stopped without a leave / session / 0"));
+    }
+
+    void logsOnlyFailedCommands() {
+        QCOMPARE(line(EventBuilder().commandResult(1, true, "fine")), QStringLiteral("no line"));
+        QCOMPARE(line(EventBuilder().commandResult(1, false, "soon", /*final=*/false)),
+                 QStringLiteral("no line"));
+        QCOMPARE(line(EventBuilder().commandResult(1, false, "not sent: web-1 has left")),
+                 QStringLiteral("command /  / not sent: web-1 has left / own command / 2"));
+    }
+
+    void skipsFrequentAndUnrelatedEvents() {
+        QCOMPARE(line(EventBuilder().probeAcked("a", 1)), QStringLiteral("no line"));
+        QCOMPARE(line(EventBuilder().add(events::NodeMetrics{})), QStringLiteral("no line"));
+        QCOMPARE(line(EventBuilder().memberListing({}, /*resync=*/false)),
+                 QStringLiteral("no line"));
+        QCOMPARE(line(EventBuilder().memberListing({})), QStringLiteral("no line"));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(EventTextTest)
+#include "event_text_test.moc"

@@ -1,0 +1,157 @@
+#include "gui/models/logs/filtered_log.h"
+
+#include <QStringList>
+#include <QtTest>
+#include <algorithm>
+
+#include "tests/gui/support/test_program.h"
+
+using swimscope::gui::FilteredLog;
+
+namespace {
+
+struct Entry {
+    int value = 0;
+    std::size_t weight = 1;
+    std::size_t memoryUsage() const { return weight; }
+};
+
+}  // namespace
+
+class FilteredLogTest : public QObject {
+    Q_OBJECT
+
+    QStringList m_hookCalls;
+
+    FilteredLog<Entry> makeLog(std::size_t maxLines, std::size_t maxBytes) {
+        m_hookCalls.clear();
+        const auto range = [this](const char* word) {
+            return [this, word](int first, int last) {
+                m_hookCalls
+                    << QStringLiteral("%1 %2-%3").arg(QLatin1String(word)).arg(first).arg(last);
+            };
+        };
+        return {maxLines, maxBytes, {range("insert"), [] {}, range("remove"), [] {}}};
+    }
+    static std::vector<Entry> entries(int from, int to, std::size_t weight = 1) {
+        std::vector<Entry> list;
+        for (int i = from; i <= to; ++i) {
+            list.push_back({i, weight});
+        }
+        return list;
+    }
+    static QList<int> values(const FilteredLog<Entry>& log) {
+        QList<int> list;
+        for (int row = 0; row < log.rowCount(); ++row) {
+            list << log.at(row).value;
+        }
+        return list;
+    }
+    static bool isEven(const Entry& entry) { return entry.value % 2 == 0; }
+
+private Q_SLOTS:
+    void dropsOldestLines() {
+        auto log = makeLog(4, 1000);
+        const std::uint64_t first = log.nextNumber();
+        const std::uint64_t third = log.nextNumber(2);
+        log.append(entries(1, 3));
+        QVERIFY(!log.hasDroppedLines());
+        log.append(entries(4, 6));
+        QVERIFY(log.hasDroppedLines());
+        QCOMPARE(values(log), (QList<int>{3, 4, 5, 6}));
+        QCOMPARE(m_hookCalls, (QStringList{"insert 0-2", "remove 0-1", "insert 1-3"}));
+        QVERIFY(log.find(first) == nullptr);
+        QCOMPARE(log.find(third)->value, 3);
+        QCOMPARE(log.rowOf(third), 0);
+        QCOMPARE(log.rowOf(first), -1);
+    }
+
+    void enforcesByteLimit() {
+        auto log = makeLog(100, 50);
+        log.append(entries(1, 5, 10));
+        log.append(entries(6, 6, 30));
+        QCOMPARE(values(log), (QList<int>{4, 5, 6}));
+        QCOMPARE(log.bytes(), std::size_t(50));
+        log.append(entries(7, 7, 5000));
+        QCOMPARE(values(log), QList<int>{7});
+        log.append(entries(8, 8, 1));
+        QCOMPARE(values(log), QList<int>{8});
+    }
+
+    void numbersLinesOfOversizedBatch() {
+        auto log = makeLog(3, 1000);
+        const std::uint64_t eighth = log.nextNumber(7);
+        log.append(entries(1, 10));
+        QVERIFY(log.hasDroppedLines());
+        QCOMPARE(values(log), (QList<int>{8, 9, 10}));
+        QCOMPARE(log.numberAt(0), eighth);
+        auto heavy = makeLog(100, 25);
+        heavy.append(entries(1, 10, 10));
+        QCOMPARE(values(heavy), (QList<int>{9, 10}));
+    }
+
+    void showsOnlyMatchingLines() {
+        auto log = makeLog(4, 1000);
+        const std::uint64_t fifth = log.nextNumber(4);
+        const std::uint64_t sixth = log.nextNumber(5);
+        log.append(entries(1, 4));
+        log.setFilter(isEven);
+        QCOMPARE(values(log), (QList<int>{2, 4}));
+        m_hookCalls.clear();
+        log.append(entries(5, 5));
+        QCOMPARE(m_hookCalls, QStringList());
+        log.append(entries(6, 6));
+        QCOMPARE(m_hookCalls, (QStringList{"remove 0-0", "insert 1-1"}));
+        QCOMPARE(values(log), (QList<int>{4, 6}));
+        QCOMPARE(log.rowOf(sixth), 1);
+        QCOMPARE(log.rowOf(fifth), -1);
+        log.setFilter({});
+        QCOMPARE(values(log), (QList<int>{3, 4, 5, 6}));
+    }
+
+    void neverReusesNumbers() {
+        auto log = makeLog(4, 1000);
+        log.append(entries(1, 2));
+        const std::uint64_t second = log.numberAt(1);
+        log.clear();
+        QCOMPARE(log.rowCount(), 0);
+        QCOMPARE(log.bytes(), std::size_t(0));
+        QVERIFY(!log.hasDroppedLines());
+        log.append(entries(3, 3));
+        QVERIFY(log.numberAt(0) > second);
+        QVERIFY(log.find(second) == nullptr);
+    }
+
+    void insertsLateLinesInOrder() {
+        const auto isLater = [](const Entry& a, const Entry& b) { return a.value > b.value; };
+        auto log = makeLog(100, 1000);
+        log.append({{10}, {20}, {30}});
+        const std::uint64_t twentieth = log.numberAt(1);
+        m_hookCalls.clear();
+        log.insert({{5}, {12}, {14}, {40}}, isLater);
+        QCOMPARE(values(log), (QList<int>{5, 10, 12, 14, 20, 30, 40}));
+        QCOMPARE(m_hookCalls, (QStringList{"insert 3-3", "insert 1-2", "insert 0-0"}));
+        QCOMPARE(log.rowOf(twentieth), 4);
+        log.append({{50}});
+        log.setFilter(isEven);
+        m_hookCalls.clear();
+        log.insert({{11}, {16}}, isLater);
+        QCOMPARE(m_hookCalls, QStringList{"insert 3-3"});
+        QCOMPARE(values(log), (QList<int>{10, 12, 14, 16, 20, 30, 40, 50}));
+        QCOMPARE(log.rowOf(twentieth), 4);
+    }
+
+    void insertsManyLateLines() {
+        const auto isLater = [](const Entry& a, const Entry& b) { return a.value > b.value; };
+        auto log = makeLog(10000, 100000);
+        log.append({{0}, {9000}});
+        for (int i = 1; i <= 1000; ++i) {
+            log.insert({{i}}, isLater);
+        }
+        const QList<int> all = values(log);
+        QVERIFY(std::is_sorted(all.begin(), all.end()));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(FilteredLogTest)
+#include "filtered_log_test.moc"

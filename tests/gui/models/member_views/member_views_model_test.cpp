@@ -1,0 +1,200 @@
+#include "gui/models/member_views/member_views_model.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QSignalSpy>
+
+#include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class MemberViewsModelTest : public QObject {
+    Q_OBJECT
+
+    static void applyAndRefresh(MemberViewsModel& model, EventBuilder& events) {
+        model.apply(events.take());
+        model.refresh();
+    }
+    static QStringList rowNames(const MemberViewsModel& model) {
+        QStringList names;
+        for (int row = 0; row < model.rowCount(); ++row) {
+            names << model.rowName(row);
+        }
+        return names;
+    }
+
+private Q_SLOTS:
+    void isInitiallyEmpty() {
+        MemberViewsModel model;
+        QCOMPARE(model.rowCount(), 0);
+        QCOMPARE(model.columnCount(), 0);
+        QVERIFY(!model.hasCompletedPoll());
+    }
+
+    void storesReportedStates() {
+        MemberViewsModel model;
+        EventBuilder events;
+        addPollRound(events,
+                     {MemberViewBuilder("a").add("a").add("b", poller::ReportedState::Suspect, 4),
+                      MemberViewBuilder("b").add("a").add("b", poller::ReportedState::Alive, 5)});
+        applyAndRefresh(model, events);
+        QCOMPARE(rowNames(model), QStringList({"b", "a"}));
+        QCOMPARE(model.columnName(0), QStringLiteral("a"));
+        const auto cell = model.cell(0, 0);
+        QCOMPARE(cell.state, poller::ReportedState::Suspect);
+        QCOMPARE(cell.incarnation, 4u);
+        QVERIFY(model.isSelf(0, 1));
+        QVERIFY(!model.isSelf(0, 0));
+        QCOMPARE(model.disagreeingRows(), 1);
+        QCOMPARE(model.answeredAt(0), events.now());
+    }
+
+    void groupsPartitionsAndSortsDisagreementsFirst() {
+        MemberViewsModel model;
+        EventBuilder events;
+        events.after(1000);
+        addPollRound(events, partitionedCluster());
+        applyAndRefresh(model, events);
+        QCOMPARE(rowNames(model), QStringList({"a", "b", "c", "d", "e", "x"}));
+        QCOMPARE(model.disagreeingRows(), 5);
+        QCOMPARE(model.groups().size(), std::size_t{2});
+        const PartitionBlock& second = model.groups()[1];
+        QCOMPARE(second.firstColumn, 3);
+        QCOMPARE(second.columns, 2);
+        QCOMPARE(second.firstRow, 3);
+        QCOMPARE(second.rows, 2);
+        QCOMPARE(model.member(5).agreeing(), 5u);
+        QVERIFY(model.disagreeingCells() > 0);
+    }
+
+    void filtersToDisagreements() {
+        MemberViewsModel model;
+        EventBuilder events;
+        addPollRound(events, partitionedCluster());
+        applyAndRefresh(model, events);
+        QSignalSpy changed(&model, &MemberViewsModel::changed);
+        model.setDisagreementsOnly(true);
+        QCOMPARE(changed.count(), 1);
+        QCOMPARE(model.rowCount(), 5);
+        QCOMPARE(model.rowOf("x"), -1);
+        QCOMPARE(model.rowOf("e"), 4);
+        QCOMPARE(model.columnOf("e"), 4);
+    }
+
+    void findsFirstReporter() {
+        MemberViewsModel model;
+        EventBuilder events;
+        addPollRound(events, {MemberViewBuilder("a").add("a").add("b"),
+                              MemberViewBuilder("b").add("a").add("b")});
+        events.after(1000);
+        addPollRound(events,
+                     {MemberViewBuilder("a").add("a").add("b", poller::ReportedState::Suspect)});
+        const qint64 noticed = events.now();
+        events.after(1000);
+        addPollRound(events, {MemberViewBuilder("b").add("a").add("b")});
+        applyAndRefresh(model, events);
+        const ViewCellDetails details = model.cellDetails(model.rowOf("b"), model.columnOf("a"));
+        QCOMPARE(details.firstReporter, QStringLiteral("a"));
+        QCOMPARE(details.firstReportAt, noticed);
+        QCOMPARE(details.since, noticed);
+        QVERIFY(details.selfReported &&
+                details.selfReported->state == poller::ReportedState::Alive);
+    }
+
+    void exportsOneRecordPerCell() {
+        MemberViewsModel model;
+        EventBuilder events;
+        addPollRound(events,
+                     {MemberViewBuilder("a").add("a").add("b", poller::ReportedState::Dead, 7),
+                      MemberViewBuilder("c").add("a")});
+        applyAndRefresh(model, events);
+        const ExportTable cells = model.exportRows({model.rowOf("b")});
+        // Another thread may still write it when the model shows another cluster.
+        model.clear();
+        const QJsonArray json = QJsonDocument::fromJson(toJson(cells).toUtf8()).array();
+        QCOMPARE(json.size(), 2);
+        const QJsonObject first = json[0].toObject();
+        QCOMPARE(first["node"].toString(), QStringLiteral("b"));
+        QCOMPARE(first["of"].toInt(), 2);
+        QCOMPARE(first["observer"].toString(), QStringLiteral("a"));
+        QCOMPARE(first["state"].toString(), QStringLiteral("dead"));
+        QCOMPARE(first["incarnation"].toInt(), 7);
+        QCOMPARE(first["at"].toString(), QStringLiteral("2026-01-02T03:04:05.000Z"));
+        QVERIFY(!json[1].toObject()["listed"].toBool() && !json[1].toObject().contains("state"));
+    }
+
+    void discardsPendingSnapshotAfterClear() {
+        MemberViewsModel model;
+        std::vector<std::pair<std::function<void()>, std::function<void()>>> tasks;
+        model.setTaskExecutor([&tasks](std::function<void()> job, std::function<void()> done) {
+            tasks.emplace_back(std::move(job), std::move(done));
+        });
+        EventBuilder events;
+        addPollRound(events, partitionedCluster());
+        applyAndRefresh(model, events);
+        QCOMPARE(model.columnCount(), 0);
+        QCOMPARE(tasks.size(), std::size_t{1});
+        model.clear();
+        for (std::size_t i = 0; i < tasks.size(); ++i) {
+            tasks[i].first();
+            tasks[i].second();
+        }
+        QCOMPARE(model.columnCount(), 0);
+        tasks.clear();
+        addPollRound(events, partitionedCluster());
+        applyAndRefresh(model, events);
+        addPollRound(events, {MemberViewBuilder("f").add("f")});
+        applyAndRefresh(model, events);
+        QCOMPARE(tasks.size(), std::size_t{1});
+        tasks[0].first();
+        tasks[0].second();
+        QCOMPARE(model.columnCount(), 5);
+    }
+
+    void marksPartialResponses() {
+        MemberViewsModel model;
+        EventBuilder events;
+        addPollRound(events, {MemberViewBuilder("a").truncate("the stream ended early"),
+                              MemberViewBuilder("b").add("a").add("b")});
+        applyAndRefresh(model, events);
+        QVERIFY(model.isPartial(model.columnOf("a")));
+        QVERIFY(!model.isPartial(model.columnOf("b")));
+        QCOMPARE(model.cellDetails(0, model.columnOf("a")).partialReason,
+                 QStringLiteral("the stream ended early"));
+        QVERIFY(toTsv(model.exportRows({0})).contains("the stream ended early"));
+    }
+
+    void tracksPollProgress() {
+        MemberViewsModel model;
+        QSignalSpy moved(&model, &MemberViewsModel::pollProgressChanged);
+        poller::PollProgress progress;
+        progress.known = 3;
+        progress.answered = 2;
+        EventBuilder events;
+        model.apply(events.add(poller::PollerEvent{progress}).take());
+        QVERIFY(!model.hasCompletedPoll());
+        progress.done = true;
+        model.apply(events.add(poller::PollerEvent{progress}).take());
+        QVERIFY(model.hasCompletedPoll());
+        QCOMPARE(moved.count(), 2);
+        QCOMPARE(model.pollProgress().answered, std::size_t{2});
+    }
+
+    void refreshesOnTimer() {
+        MemberViewsModel model;
+        EventBuilder events;
+        addPollRound(events, partitionedCluster());
+        model.apply(events.take());
+        QTRY_COMPARE_WITH_TIMEOUT(model.columnCount(), 5, 30000);
+        model.clear();
+        QCOMPARE(model.columnCount(), 0);
+        QVERIFY(model.groups().empty());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(MemberViewsModelTest)
+#include "member_views_model_test.moc"

@@ -1,0 +1,64 @@
+#include "gui/models/member_views/member_views_text.h"
+
+#include <QLocale>
+
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+
+class MemberViewsTextTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
+
+    void explainsRefutation() {
+        ViewCellDetails details;
+        details.observer = QStringLiteral("cache-4");
+        details.node = QStringLiteral("edge-3");
+        QVERIFY(MemberViewsText::explainCell(details).contains("does not list"));
+        details.cell.listed = true;
+        details.cell.state = poller::ReportedState::Dead;
+        details.cell.incarnation = 2;
+        details.selfReported = details.cell;
+        details.selfReported->state = poller::ReportedState::Alive;
+        details.selfReported->incarnation = 4;
+        QVERIFY(MemberViewsText::explainCell(details).contains("edge-3 at 4 beats dead at 2"));
+        details.selfReported->incarnation = 2;
+        QVERIFY(MemberViewsText::explainCell(details).contains("refutes"));
+        QCOMPARE(MemberViewsText::describeCell(details.cell),
+                 QStringLiteral("dead at incarnation 2"));
+    }
+
+    void describesFirstReporter() {
+        ViewCellDetails details;
+        QCOMPARE(MemberViewsText::describeFirstReport(details), QString());
+        details.firstReporter = QStringLiteral("db-1");
+        QVERIFY(MemberViewsText::describeFirstReport(details).startsWith("db-1, by its table"));
+        details.firstReportViaGossip = true;
+        QVERIFY(MemberViewsText::describeFirstReport(details).startsWith("db-1, by its own word"));
+    }
+
+    void formatsShortAges() {
+        QCOMPARE(MemberViewsText::formatShortAge(1840), QStringLiteral("1.8"));
+        QCOMPARE(MemberViewsText::formatShortAge(45000), QStringLiteral("45"));
+        QCOMPARE(MemberViewsText::formatShortAge(600000), QStringLiteral("10m"));
+        QCOMPARE(MemberViewsText::formatShortAge(36000000), QStringLiteral("10h"));
+        QCOMPARE(MemberViewsText::formatShortAge(-5), QStringLiteral("0.0"));
+    }
+
+    void summarizesPollRound() {
+        poller::PollProgress progress;
+        const diagnosis::ResponseCount responses{20, 22};
+        QCOMPARE(MemberViewsText::pollSummary(responses, progress),
+                 QStringLiteral("20 of 22 answer, sweeping"));
+        progress.done = true;
+        progress.elapsed = std::chrono::milliseconds(1900);
+        QCOMPARE(MemberViewsText::pollSummary(responses, progress),
+                 QStringLiteral("20 of 22 answer, swept in 1.9 s"));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(MemberViewsTextTest)
+#include "member_views_text_test.moc"

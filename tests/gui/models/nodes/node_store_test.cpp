@@ -1,0 +1,415 @@
+#include "gui/models/nodes/node_store.h"
+
+#include <QtTest>
+
+#include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/test_program.h"
+
+using swimscope::gui::MemberState;
+using swimscope::gui::NodeRecord;
+using swimscope::gui::NodeStore;
+using swimscope::gui::ReportedStateRow;
+using swimscope::gui::Suspecter;
+using swimscope::gui::test::addPollRound;
+using swimscope::gui::test::EventBuilder;
+using swimscope::gui::test::kStart;
+using swimscope::gui::test::member;
+using swimscope::gui::test::MemberViewBuilder;
+namespace diagnosis = swimscope::diagnosis;
+namespace events = swimscope::events;
+namespace swim = swimscope::swim;
+namespace poller = swimscope::poller;
+
+class NodeStoreTest : public QObject {
+    Q_OBJECT
+
+    NodeStore m_store;
+
+    void applyEvents(EventBuilder& events) {
+        for (const auto& report : events.take()) {
+            m_store.apply(report);
+        }
+    }
+    const NodeRecord& node(const char* name) {
+        return m_store.at(m_store.find(QString::fromLatin1(name)));
+    }
+
+private Q_SLOTS:
+    void init() { m_store.clear(); }
+
+    void createsRecordOnJoin() {
+        EventBuilder events;
+        applyEvents(events.started("me").joined("me").after(250).joined("web-1", 3, "hello"));
+        QCOMPARE(m_store.size(), 2);
+        QVERIFY(node("me").isLocal);
+        QCOMPARE(node("web-1").address, QStringLiteral("10.0.0.1:7946"));
+        QCOMPARE(node("web-1").incarnation, 3u);
+        QCOMPARE(node("web-1").since, kStart + 250);
+        QCOMPARE(node("web-1").firstSeen, kStart + 250);
+        QCOMPARE(node("web-1").history.size(), std::size_t(1));
+        QCOMPARE(m_store.now(), kStart + 250);
+    }
+
+    void distinguishesUnprintableNames() {
+        EventBuilder events;
+        applyEvents(events.joined("\xff").joined("\xfe").suspected("\xfe", "\xff"));
+        QCOMPARE(m_store.size(), 2);
+        QCOMPARE(node("\\xff").state(), MemberState::Alive);
+        QCOMPARE(node("\\xfe").state(), MemberState::Suspect);
+        QCOMPARE(node("\\xfe").suspecterNames(), QStringList{"\\xff"});
+    }
+
+    void identifiesLocalNodeAfterItsJoinEvent() {
+        EventBuilder events;
+        applyEvents(events.joined("me").started("me"));
+        QVERIFY(node("me").isLocal);
+    }
+
+    void ownerOfARefusedNameIsNotTheLocalNode() {
+        EventBuilder events;
+        applyEvents(
+            addPollRound(events.started("db"), {MemberViewBuilder("a").add("a").add("db")}));
+        events::ConnectionState state;
+        state.kind = events::ConnectionState::Kind::Refused;
+        applyEvents(events.add(state));
+        QVERIFY(!node("db").isLocal);
+        state.kind = events::ConnectionState::Kind::Joined;
+        applyEvents(events.add(state));
+        QVERIFY(node("db").isLocal);
+    }
+
+    void restartedLocalNodeIsAlive() {
+        EventBuilder events;
+        applyEvents(events.started("me").joined("me").left("me").started("me"));
+        QVERIFY(node("me").isLocal);
+        QCOMPARE(node("me").state(), MemberState::Alive);
+    }
+
+    /// Whoever lowers the contact level and joins again is held as left by others for a moment.
+    void rejoinedLocalNodeIgnoresStaleLeftVerdict() {
+        EventBuilder events;
+        const auto reportByPeer = [&events](poller::ReportedState state) -> EventBuilder& {
+            return addPollRound(events.after(1000),
+                                {MemberViewBuilder("a").add("a").add("me", state)});
+        };
+        events.started("me");
+        applyEvents(reportByPeer(poller::ReportedState::Alive).left("me"));
+        QCOMPARE(node("me").state(), MemberState::Left);
+        QCOMPARE(node("me").observerCount(), 0);
+        applyEvents(reportByPeer(poller::ReportedState::Suspect));
+        QCOMPARE(node("me").state(), MemberState::Left);
+        events.started("me");
+        applyEvents(reportByPeer(poller::ReportedState::Left));
+        QCOMPARE(node("me").state(), MemberState::Alive);
+        applyEvents(reportByPeer(poller::ReportedState::Alive));
+        QCOMPARE(node("me").state(), MemberState::Alive);
+        QCOMPARE(node("me").memberStatus->verdict(), diagnosis::Verdict::Alive);
+    }
+
+    void tracksSuspicionUntilDeath() {
+        EventBuilder events;
+        applyEvents(events.joined("web-1").after(1000).suspected("web-1", "db-1", 5000));
+        QCOMPARE(node("web-1").state(), MemberState::Suspect);
+        QCOMPARE(node("web-1").suspecterNames(), QStringList{"db-1"});
+        QCOMPARE(node("web-1").suspicionDeadline.value(), kStart + 6000);
+
+        applyEvents(
+            events.after(1000).confirmed("web-1", "db-2", 2000).confirmed("web-1", "db-2", 1500));
+        QCOMPARE(node("web-1").suspecterNames(), (QStringList{"db-1", "db-2"}));
+        QCOMPARE(node("web-1").suspicionDeadline.value(), kStart + 3500);
+        QCOMPARE(node("web-1").since, kStart + 1000);
+
+        applyEvents(events.after(1500).died("web-1"));
+        QCOMPARE(node("web-1").state(), MemberState::Dead);
+        QCOMPARE(node("web-1").suspecterNames(), (QStringList{"db-1", "db-2"}));
+        QVERIFY(node("web-1").suspectedBy.front().declaredDead);
+        QVERIFY(!node("web-1").suspicionDeadline);
+        QCOMPARE(node("web-1").history.size(), std::size_t(3));
+    }
+
+    void ackUpdatesLastSeen() {
+        EventBuilder events;
+        applyEvents(events.joined("web-1"));
+        QVERIFY(!node("web-1").lastSeen);
+        applyEvents(events.after(100).probeAcked("web-1", 1).after(50).probeFailed("web-1"));
+        QCOMPARE(*node("web-1").lastSeen, kStart + 100);
+        applyEvents(
+            events.addSwimEvent(swim::ProbeAnswered{"web-1", swim::ProbeKind::Indirect, {}, {}}));
+        QCOMPARE(*node("web-1").lastSeen, kStart + 150);
+    }
+
+    void localSuspicionIsDirect() {
+        EventBuilder events;
+        applyEvents(events.started("me").joined("me").joined("web-1").suspected("web-1", "db-1"));
+        applyEvents(events.confirmed("web-1", "me"));
+        QCOMPARE(node("web-1").suspecterNames(), (QStringList{"me", "db-1"}));
+        QCOMPARE(node("web-1").suspectedBy[0].source, Suspecter::Source::Direct);
+        QCOMPARE(node("web-1").suspectedBy[1].source, Suspecter::Source::Gossip);
+    }
+
+    void refutationClearsSuspecters() {
+        EventBuilder events;
+        applyEvents(
+            events.joined("web-1").suspected("web-1", "db-1").after(10).refuted("web-1", 2));
+        QCOMPARE(node("web-1").state(), MemberState::Alive);
+        QCOMPARE(node("web-1").incarnation, 2u);
+        QCOMPARE(node("web-1").since, kStart + 10);
+        QVERIFY(node("web-1").suspectedBy.empty());
+    }
+
+    void keepsReapedNodeUntilRejoin() {
+        EventBuilder events;
+        applyEvents(events.joined("web-1").left("web-1").reaped("web-1"));
+        QVERIFY(node("web-1").reapedAt);
+        QCOMPARE(node("web-1").state(), MemberState::Left);
+        applyEvents(events.joined("web-1"));
+        QVERIFY(!node("web-1").reapedAt);
+        QCOMPARE(node("web-1").state(), MemberState::Alive);
+    }
+
+    void metadataUpdateKeepsStateTime() {
+        EventBuilder events;
+        applyEvents(events.joined("web-1").after(500).updated("web-1", "new"));
+        QCOMPARE(node("web-1").since, kStart);
+        QCOMPARE(QByteArray(reinterpret_cast<const char*>(node("web-1").meta.data()), 3), "new");
+    }
+
+    void collectsRoundTripsAndLosses() {
+        EventBuilder events;
+        applyEvents(events.joined("web-1")
+                        .probeAcked("web-1", 0.5)
+                        .probeFailed("web-1")
+                        .probeAcked("nobody", 1));
+        QCOMPARE(m_store.size(), 1);
+        QCOMPARE(node("web-1").rtt.size(), std::size_t(2));
+        QCOMPARE(node("web-1").rtt[0].rttMs, 0.5);
+        QVERIFY(node("web-1").rtt[1].rttMs < 0);
+    }
+
+    void skipsProbeWithoutRtt() {
+        EventBuilder events;
+        applyEvents(events.joined("web-1").addSwimEvent(
+            swim::ProbeAnswered{"web-1", swim::ProbeKind::Indirect, std::nullopt, {}}));
+        QVERIFY(node("web-1").rtt.empty());
+    }
+
+    void resyncsAfterDroppedEvents() {
+        EventBuilder events;
+        applyEvents(events.joined("gone").joined("web-1").after(10000));
+        auto suspect = member("web-1", swim::State::Suspect, 4);
+        suspect.since = events.instant() - std::chrono::seconds(2);
+        applyEvents(events.memberListing({suspect, member("new")}));
+        QVERIFY(node("gone").reapedAt);
+        QCOMPARE(node("web-1").state(), MemberState::Suspect);
+        QCOMPARE(node("web-1").since, kStart + 8000);
+        QCOMPARE(node("web-1").incarnation, 4u);
+        QCOMPARE(node("new").state(), MemberState::Alive);
+    }
+
+    void ignoresListingWithoutResync() {
+        EventBuilder events;
+        applyEvents(events.joined("web-1").memberListing({}, /*resync=*/false));
+        QVERIFY(!node("web-1").reapedAt);
+    }
+
+    void tracksDemoNodesBeforeAndAfterJoin() {
+        EventBuilder events;
+        applyEvents(events.demoNode("demo-1", true)
+                        .joined("demo-1")
+                        .joined("demo-2")
+                        .demoNode("demo-2", false));
+        QVERIFY(node("demo-1").demo && node("demo-1").running);
+        QVERIFY(node("demo-2").demo && !node("demo-2").running);
+    }
+
+    void ignoresEventsOfOtherNodes() {
+        EventBuilder events;
+        applyEvents(events.joined("web-1").seenBy(1).suspected("web-1", "db-1").joined("other"));
+        QCOMPARE(m_store.size(), 1);
+        QCOMPARE(node("web-1").state(), MemberState::Alive);
+    }
+
+    void storesSerfStatus() {
+        EventBuilder events;
+        applyEvents(events.joined("web-1").status("web-1", "leaving"));
+        QCOMPARE(node("web-1").serfStatus, QStringLiteral("leaving"));
+    }
+
+    void reportsEachChangedRecordOnce() {
+        EventBuilder events;
+        applyEvents(events.joined("b").joined("a").probeAcked("b", 1).probeAcked("b", 2));
+        const auto changes = m_store.takeChanges();
+        QCOMPARE(changes.touched, (std::vector<int>{0, 1}));
+        QVERIFY(changes.statesChanged && changes.rttsChanged);
+        QVERIFY(m_store.takeChanges().touched.empty());
+    }
+
+    void removeReturnsNewIndexes() {
+        EventBuilder events;
+        applyEvents(events.joined("a").joined("b").joined("c").reaped("b").reaped("a"));
+        QCOMPARE(m_store.remove({false, true, false}), (std::vector<int>{0, -1, 1}));
+        QCOMPARE(m_store.remove({true, false}), (std::vector<int>{-1, 0}));
+        QCOMPARE(m_store.find(QStringLiteral("c")), 0);
+        QCOMPARE(m_store.find(QStringLiteral("a")), -1);
+    }
+
+    void appliesVerdictAndAgreement() {
+        EventBuilder events;
+        applyEvents(addPollRound(
+            events,
+            {MemberViewBuilder("a").add("a").add("b").add("x"),
+             MemberViewBuilder("b").add("a").add("b").add("x", poller::ReportedState::Dead),
+             MemberViewBuilder("c").add("a").add("b").add("x", poller::ReportedState::Dead)}));
+        QCOMPARE(node("b").state(), MemberState::Alive);
+        QCOMPARE(node("b").agreeingCount(), 3);
+        QCOMPARE(node("x").state(), MemberState::Disputed);
+        QCOMPARE(node("x").agreeingCount(), 2);
+        QCOMPARE(node("x").observerCount(), 3);
+        QCOMPARE(node("x").suspecterNames(), (QStringList{"b", "c"}));
+        QVERIFY(node("x").suspectedBy[0].declaredDead && node("x").isPolled);
+        applyEvents(addPollRound(events.after(500), {MemberViewBuilder("a").add("a").add("b")}));
+        QCOMPARE(node("x").state(), MemberState::Dead);
+        QCOMPARE(node("x").since, kStart + 500);
+    }
+
+    void keepsAReapedNodeUntilTheEngineDropsIt() {
+        EventBuilder events;
+        applyEvents(addPollRound(
+            events, {MemberViewBuilder("a").add("a").add("x", poller::ReportedState::Dead)}));
+        applyEvents(addPollRound(events.after(1000), {MemberViewBuilder("a").add("a")}));
+        QCOMPARE(node("x").state(), MemberState::Dead);
+        QCOMPARE(node("x").reapedAt.value(), kStart + 1000);
+        QVERIFY(!m_store.takeChanges().pendingRemovals);
+        auto without = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
+        const diagnosis::MemberStatuses all = std::exchange(without->members, {});
+        for (std::size_t row = 0; row + 1 < all.size(); ++row) {
+            without->members.append(all[row]);
+        }
+        applyEvents(events.add(events::StatusUpdated{without}));
+        QVERIFY(m_store.takeChanges().pendingRemovals);
+        QVERIFY(node("x").pendingRemoval);
+    }
+
+    void mergesRingDataIntoTags() {
+        using swimscope::apps::Tags;
+        EventBuilder events;
+        applyEvents(addPollRound(events, {MemberViewBuilder("a").add("a").add("b")}));
+        QVERIFY(node("a").tags.empty());
+        const auto applyRing = [&](const Tags& ring) {
+            auto status = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
+            diagnosis::NodeEvaluation member = *status->members[0].evaluation();
+            member.ring = ring;
+            status->members.edit(0) = {status->members[0].identity(), member};
+            applyEvents(events.add(events::StatusUpdated{status}));
+            QCOMPARE(node("a").tags, ring);
+            QVERIFY(node("b").tags.empty());
+        };
+        applyRing({{"collectors/ring", "ACTIVE"}, {"zone", "z1"}});
+        m_store.takeChanges();
+        applyRing({{"collectors/ring", "LEAVING"}, {"zone", "z1"}});
+        QCOMPARE(m_store.takeChanges().changedFields.value(m_store.find("a")),
+                 unsigned(NodeStore::Metadata));
+        applyRing({});
+    }
+
+    void touchesOnlyChangedRecords() {
+        EventBuilder events;
+        const MemberViewBuilder table = MemberViewBuilder("a").add("a").add("b").add("c").add("d");
+        applyEvents(addPollRound(events, {table}));
+        m_store.takeChanges();
+        applyEvents(addPollRound(events, {table}));
+        QVERIFY(m_store.takeChanges().touched.empty());
+        applyEvents(addPollRound(events, {MemberViewBuilder("a")
+                                              .add("a")
+                                              .add("c", poller::ReportedState::Suspect)
+                                              .add("d")
+                                              .add("b")}));
+        QCOMPARE(m_store.takeChanges().touched, std::vector<int>{m_store.find("c")});
+    }
+
+    void tcpOnlyNodeHasNoRtt() {
+        EventBuilder events;
+        applyEvents(events.started("me").joined("me").joined("x").probeAcked("x", 2));
+        QCOMPARE(node("x").currentRtt().value(), 2.0);
+        for (int i = 0; i < 3; ++i) {
+            applyEvents(events.add(swim::Event(swim::UdpBlocked{"x"})));
+        }
+        QCOMPARE(node("x").currentRtt(), std::nullopt);
+    }
+
+    void localEventsSupplementClusterStatus() {
+        EventBuilder events;
+        applyEvents(events.started("me").joined("me").joined("x").joined("stranger"));
+        applyEvents(addPollRound(events, {MemberViewBuilder("me").add("me").add("x")}));
+        QVERIFY(node("stranger").pendingRemoval);
+        QVERIFY(node("me").isLocal && !node("x").isPolled);
+        // Its word alone is no verdict, but when it would end in death only it knows.
+        applyEvents(events.suspected("x", "me", 4000).probeAcked("x", 2));
+        QCOMPARE(node("x").state(), MemberState::Alive);
+        QCOMPARE(node("x").suspicionDeadline.value(), kStart + 4000);
+        QCOMPARE(node("x").lastRtt().value(), 2.0);
+        applyEvents(addPollRound(
+            events, {MemberViewBuilder("me").add("me").add("x", poller::ReportedState::Suspect)}));
+        QCOMPARE(node("x").state(), MemberState::Suspect);
+        QCOMPARE(node("x").suspicionDeadline.value(), kStart + 4000);
+        applyEvents(events.refuted("x"));
+        QVERIFY(!node("x").suspicionDeadline);
+    }
+
+    void tracksConnectionLoss() {
+        EventBuilder events;
+        applyEvents(addPollRound(events, {MemberViewBuilder("a").add("a")}));
+        QVERIFY(!m_store.connectionLostSince());
+        m_store.takeChanges();
+        auto disconnected = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
+        disconnected->connectionLostSince = events.instant();
+        applyEvents(events.after(3000).add(events::StatusUpdated{disconnected}));
+        QCOMPARE(m_store.connectionLostSince().value(), kStart);
+        QVERIFY(m_store.takeChanges().connectionChanged);
+    }
+
+    void gossipSetsSuspecterSource() {
+        EventBuilder events;
+        applyEvents(addPollRound(
+            events, {MemberViewBuilder("a").add("x"),
+                     MemberViewBuilder("b").add("x", poller::ReportedState::Suspect)}));
+        QCOMPARE(node("x").suspectedBy.at(0).source, Suspecter::Source::MemberList);
+        applyEvents(events.add(diagnosis::SuspectedNode{
+            "x",
+            {{"d", 1, diagnosis::SuspicionSource::Direct, true, "d", {}},
+             {"b", 1, diagnosis::SuspicionSource::Relayed, false, "a", {}}}}));
+        QCOMPARE(node("x").suspecterNames(), (QStringList{"d", "b"}));
+        QVERIFY(node("x").suspectedBy[0].declaredDead);
+        QCOMPARE(node("x").suspectedBy[1].source, Suspecter::Source::Gossip);
+        applyEvents(events.add(diagnosis::SuspectedNode{"x", {}}));
+        QCOMPARE(node("x").suspecterNames(), QStringList{"b"});
+    }
+
+    void listsReportedStates() {
+        EventBuilder events;
+        applyEvents(addPollRound(
+            events, {MemberViewBuilder("a").add("x"), MemberViewBuilder("b").add("x")}));
+        applyEvents(addPollRound(
+            events.after(500), {MemberViewBuilder("c").add("x", poller::ReportedState::Suspect)}));
+        const std::vector<ReportedStateRow> entries = m_store.reportedStates("x");
+        QCOMPARE(entries.size(), std::size_t{3});
+        QCOMPARE(entries[0].observer, QStringLiteral("c"));
+        QVERIFY(entries[0].dissents && !entries[1].dissents);
+        QCOMPARE(entries[0].since, kStart + 500);
+        QVERIFY(m_store.reportedStates("nobody").empty());
+    }
+
+    void updatesRecordsAfterRemoval() {
+        EventBuilder events;
+        applyEvents(addPollRound(events, {MemberViewBuilder("a").add("x").add("y").add("z")}));
+        m_store.remove({true, false, false});
+        applyEvents(addPollRound(events, {MemberViewBuilder("a").add("x").add("y").add(
+                                             "z", poller::ReportedState::Suspect)}));
+        QCOMPARE(m_store.find("x"), -1);
+        QCOMPARE(node("y").state(), MemberState::Alive);
+        QCOMPARE(node("z").state(), MemberState::Suspect);
+    }
+};
+
+SWIMSCOPE_GUI_TEST(NodeStoreTest)
+#include "node_store_test.moc"

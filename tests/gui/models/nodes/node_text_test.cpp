@@ -1,0 +1,178 @@
+#include "gui/models/nodes/node_text.h"
+
+#include <QtTest>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/nodes/node_columns.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+namespace base = swimscope::base;
+namespace diagnosis = swimscope::diagnosis;
+
+class NodeTextTest : public QObject {
+    Q_OBJECT
+
+    static NodeRecord makeWebNode() {
+        NodeRecord record;
+        record.name = QStringLiteral("web-07");
+        record.address = QStringLiteral("10.0.1.17:7946");
+        record.incarnation = 14;
+        record.since = 1000;
+        return record;
+    }
+    static QString cellText(const NodeRecord& record, int column) {
+        return nodeCellData(record, column, Qt::DisplayRole, 4200).toString();
+    }
+
+private Q_SLOTS:
+    void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
+
+    void showsLiveNode() {
+        NodeRecord record = makeWebNode();
+        record.addSample({1, 0.84});
+        record.tags = {{"role", "web"}};
+        QCOMPARE(cellText(record, NodeTableModel::StateColumn), QStringLiteral("alive"));
+        QCOMPARE(cellText(record, NodeTableModel::Name), QStringLiteral("web-07"));
+        QCOMPARE(cellText(record, NodeTableModel::Address), QStringLiteral("10.0.1.17:7946"));
+        QCOMPARE(cellText(record, NodeTableModel::Rtt), QStringLiteral("0.8 ms"));
+        QCOMPARE(cellText(record, NodeTableModel::Loss), QStringLiteral("0"));
+        QCOMPARE(cellText(record, NodeTableModel::TimeInState), QStringLiteral("3.2 s"));
+        QCOMPARE(cellText(record, NodeTableModel::Incarnation), QStringLiteral("14"));
+        QCOMPARE(cellText(record, NodeTableModel::Tags), QStringLiteral("role=web"));
+    }
+
+    void showsNoRttWhenUnavailable() {
+        NodeRecord record = makeWebNode();
+        QCOMPARE(cellText(record, NodeTableModel::Rtt), QStringLiteral("–"));
+        QCOMPARE(cellText(record, NodeTableModel::Loss), QStringLiteral("–"));
+        record.addSample({1, 0.8});
+        record.verdict = {diagnosis::Verdict::Dead};
+        QCOMPARE(cellText(record, NodeTableModel::Rtt), QStringLiteral("no answer"));
+        QCOMPARE(cellText(record, NodeTableModel::Loss), QStringLiteral("100"));
+        record.verdict = {diagnosis::Verdict::Left};
+        QCOMPARE(cellText(record, NodeTableModel::Rtt), QStringLiteral("–"));
+        record.verdict = {diagnosis::Verdict::Alive};
+        record.isLocal = true;
+        QCOMPARE(cellText(record, NodeTableModel::Rtt), QStringLiteral("–"));
+    }
+
+    void showsConsulMemberColumns() {
+        NodeRecord record = makeWebNode();
+        QCOMPARE(cellText(record, NodeTableModel::Build), QString());
+        diagnosis::NodeEvaluation status;
+        status.role =
+            swimscope::apps::MemberRole{"Consul", "server", "dc1", "", "eu", "", "1.17.2", "", ""};
+        status.flaps = 3;
+        record.memberStatus.emplace(swimscope::wire::Identity::create({}), status);
+        QCOMPARE(cellText(record, NodeTableModel::Type), QStringLiteral("server"));
+        QCOMPARE(cellText(record, NodeTableModel::Build), QStringLiteral("1.17.2"));
+        QCOMPARE(cellText(record, NodeTableModel::Datacenter), QStringLiteral("dc1"));
+        QCOMPARE(cellText(record, NodeTableModel::Segment), QStringLiteral("eu"));
+        QCOMPARE(cellText(record, NodeTableModel::Flaps), QStringLiteral("3"));
+    }
+
+    void disputedOverridesVerdict() {
+        NodeRecord record = makeWebNode();
+        record.verdict = {diagnosis::Verdict::Dead, /*disputed=*/true};
+        QCOMPARE(cellText(record, NodeTableModel::StateColumn), QStringLiteral("disputed"));
+    }
+
+    void showsNonTagMetadata() {
+        NodeRecord record = makeWebNode();
+        record.meta = base::toBytes(std::string_view("just text"));
+        QCOMPARE(cellText(record, NodeTableModel::Tags), QStringLiteral("just text"));
+        record.meta = {0x00, 0xff};
+        QCOMPARE(cellText(record, NodeTableModel::Tags), QStringLiteral("00 ff"));
+        record.meta = {0xff, 0x80};
+        QCOMPARE(cellText(record, NodeTableModel::Tags), QString());
+    }
+
+    void distinguishesLeavingFromAlive() {
+        NodeRecord record = makeWebNode();
+        record.serfStatus = QStringLiteral("leaving");
+        QCOMPARE(stateText(record), QStringLiteral("leaving"));
+    }
+
+    void providesAccessibleSummary() {
+        NodeRecord record = makeWebNode();
+        record.verdict = {diagnosis::Verdict::Suspect};
+        record.addSuspecter({"db-1", Suspecter::Source::Gossip, false});
+        record.addSuspecter({"db-2", Suspecter::Source::Gossip, false});
+        QCOMPARE(accessibleSummary(record, 4200),
+                 QStringLiteral("web-07, suspect for 3.2 s, accused by db-1, db-2"));
+        QCOMPARE(nodeCellData(record, 0, NodeTableModel::AccessibleSummaryRole, 4200).toString(),
+                 accessibleSummary(record, 4200));
+    }
+
+    void showsAgreementSuspectersAndLastSeen() {
+        NodeRecord record = makeWebNode();
+        const auto display = [&](int column) {
+            return nodeCellData(record, column, Qt::DisplayRole, 9000).toString();
+        };
+        const auto toolTip = [&](int column) {
+            return nodeCellData(record, column, Qt::ToolTipRole, 9000).toString();
+        };
+        record.clearSuspecters();
+        QCOMPARE(display(NodeTableModel::Agreement), TextFormat::placeholder());
+        QCOMPARE(display(NodeTableModel::LastSeen), TextFormat::placeholder());
+        QCOMPARE(toolTip(NodeTableModel::SuspectedBy), QStringLiteral("Nobody accuses it"));
+        record.verdict = {diagnosis::Verdict::Suspect};
+        diagnosis::NodeEvaluation status;
+        status.agreeing = 2;
+        status.voters = 5;
+        record.memberStatus.emplace(swimscope::wire::Identity::create({}), status);
+        record.lastSeen = 6000;
+        record.addSuspecter({"db-2", Suspecter::Source::MemberList, true});
+        record.addSuspecter({"db-1", Suspecter::Source::Direct, false});
+        record.suspecterCount = 9;
+        QCOMPARE(display(NodeTableModel::Agreement), QStringLiteral("2/5"));
+        QCOMPARE(
+            nodeCellData(record, NodeTableModel::Agreement, Qt::AccessibleTextRole, 0).toString(),
+            QStringLiteral("2 of 5 observers hold it suspect"));
+        QCOMPARE(display(NodeTableModel::LastSeen), QStringLiteral("3.0 s"));
+        QCOMPARE(display(NodeTableModel::SuspectedBy), QStringLiteral("db-1, db-2 +7"));
+        QVERIFY2(toolTip(NodeTableModel::SuspectedBy).contains("db-1 suspects it (first hand)"),
+                 qPrintable(toolTip(NodeTableModel::SuspectedBy)));
+        QVERIFY(
+            toolTip(NodeTableModel::SuspectedBy).contains("db-2 declared it dead (by its table)"));
+        QVERIFY(accessibleSummary(record, 9000).contains("2 of 5 observers agree"));
+    }
+
+    void alignsNumbersRight() {
+        for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
+            const bool number = column >= NodeTableModel::Rtt &&
+                                column <= NodeTableModel::Incarnation &&
+                                column != NodeTableModel::SuspectedBy;
+            const auto cell = nodeCellData(makeWebNode(), column, Qt::TextAlignmentRole, 0).toInt();
+            QCOMPARE((cell & Qt::AlignRight) != 0, number);
+            QCOMPARE(nodeHeaderData(column, Qt::TextAlignmentRole).toInt(), cell);
+            QVERIFY(!nodeHeaderData(column, Qt::DisplayRole).toString().isEmpty());
+            QVERIFY(!nodeHeaderData(column, Qt::ToolTipRole).toString().isEmpty());
+        }
+    }
+
+    void escapesMarkupInToolTips() {
+        NodeRecord record = makeWebNode();
+        record.name = QStringLiteral("<img src=x>");
+        record.tags = {{"<b>role</b>", "db"}};
+        for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
+            const QString tip = nodeCellData(record, column, Qt::ToolTipRole, 4200).toString();
+            QVERIFY2(!tip.contains("<img") && !tip.contains("<b>"), qPrintable(tip));
+        }
+    }
+
+    void rttToolTipShowsStatistics() {
+        NodeRecord record = makeWebNode();
+        QVERIFY(nodeCellData(record, NodeTableModel::Rtt, Qt::ToolTipRole, 0)
+                    .toString()
+                    .contains("No round"));
+        record.addSample({1000, 2});
+        const QString tip =
+            nodeCellData(record, NodeTableModel::Rtt, Qt::ToolTipRole, 4200).toString();
+        QVERIFY2(tip.contains("median 2.0 ms") && tip.contains("3.2 s ago"), qPrintable(tip));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(NodeTextTest)
+#include "node_text_test.moc"

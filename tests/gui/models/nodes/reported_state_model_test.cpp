@@ -1,0 +1,152 @@
+#include "gui/models/nodes/reported_state_model.h"
+
+#include <QAbstractItemModelTester>
+#include <QSignalSpy>
+#include <QtTest>
+
+#include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+using swimscope::gui::test::MemberViewBuilder;
+namespace base = swimscope::base;
+namespace diagnosis = swimscope::diagnosis;
+namespace poller = swimscope::poller;
+
+class ReportedStateModelTest : public QObject {
+    Q_OBJECT
+
+    /// Somebody's table that was first read in that second, and what it says of x.
+    struct PolledView {
+        MemberViewBuilder table;
+        int second = 1;
+
+        static PolledView make(const char* observer, poller::ReportedState state,
+                               std::uint32_t incarnation, int second, const char* meta = "") {
+            return {MemberViewBuilder(observer).add("x", state, incarnation, meta), second};
+        }
+    };
+    static std::vector<ReportedStateRow> collect(const std::vector<PolledView>& all,
+                                                 const NodeRecord& record) {
+        diagnosis::ViewMatrix matrix;
+        for (const PolledView& view : all) {
+            matrix.updateView(view.table.build(base::Instant(std::chrono::seconds(view.second))));
+        }
+        matrix.addMember("x");
+        return collectReportedStates(
+            matrix, *matrix.findMember("x"), record, [](base::Instant instant) {
+                return qint64(std::chrono::duration_cast<std::chrono::milliseconds>(
+                                  instant.time_since_epoch())
+                                  .count());
+            });
+    }
+    static QStringList names(const std::vector<ReportedStateRow>& entries) {
+        QStringList all;
+        for (const ReportedStateRow& entry : entries) {
+            all << entry.observer;
+        }
+        return all;
+    }
+
+private Q_SLOTS:
+    void sortsDissentersFirst() {
+        NodeRecord record;
+        record.name = QStringLiteral("x");
+        record.addSuspecter({QStringLiteral("c"), Suspecter::Source::SecondHand, false});
+        const auto entries =
+            collect({PolledView::make("a", poller::ReportedState::Alive, 4, 1),
+                     PolledView::make("b", poller::ReportedState::Suspect, 4, 9),
+                     PolledView::make("c", poller::ReportedState::Suspect, 4, 5),
+                     PolledView::make("x", poller::ReportedState::Alive, 4, 1),
+                     {MemberViewBuilder("e")},
+                     PolledView::make("f", poller::ReportedState::Alive, 4, 1, "other"),
+                     PolledView::make("g", poller::ReportedState::Alive, 3, 1)},
+                    record);
+        QCOMPARE(names(entries), (QStringList{"e", "c", "b", "f", "g", "a", "x"}));
+        QVERIFY(entries[1].dissents && entries[1].suspicionSource == Suspecter::Source::SecondHand);
+        QVERIFY(entries[2].suspicionSource == Suspecter::Source::MemberList);
+        QVERIFY(entries[4].hasOldIncarnation && !entries[5].hasOldIncarnation);
+        QVERIFY(entries[6].isSelf && !entries[6].suspicionSource);
+    }
+
+    void treatsReapedAsAgreeingWithDead() {
+        const auto entries = collect({PolledView::make("a", poller::ReportedState::Dead, 4, 1),
+                                      PolledView::make("b", poller::ReportedState::Dead, 4, 1),
+                                      {MemberViewBuilder("c")},
+                                      {MemberViewBuilder("d")},
+                                      {MemberViewBuilder("e")},
+                                      PolledView::make("f", poller::ReportedState::Alive, 4, 1)},
+                                     NodeRecord());
+        QCOMPARE(entries[0].observer, QStringLiteral("f"));
+        QVERIFY(entries[0].dissents);
+        QCOMPARE(std::count_if(entries.begin(), entries.end(),
+                               [](const ReportedStateRow& entry) { return entry.dissents; }),
+                 1);
+    }
+
+    void sortsSoleAliveReportFirst() {
+        const auto entries = collect({PolledView::make("a", poller::ReportedState::Dead, 4, 1),
+                                      PolledView::make("b", poller::ReportedState::Dead, 4, 1),
+                                      PolledView::make("c", poller::ReportedState::Alive, 4, 1)},
+                                     {});
+        QCOMPARE(names(entries).first(), QStringLiteral("c"));
+    }
+
+    void sortsUnresponsiveObserversLast() {
+        diagnosis::ViewMatrix matrix;
+        for (const char* observer : {"a", "b", "c"}) {
+            const bool unresponsive = observer[0] == 'a';
+            matrix.updateView(MemberViewBuilder(observer)
+                                  .add("x", unresponsive ? poller::ReportedState::Dead
+                                                         : poller::ReportedState::Alive)
+                                  .build({}));
+        }
+        matrix.setResponding(0, false);
+        const auto entries =
+            collectReportedStates(matrix, 0, {}, [](base::Instant) { return qint64(0); });
+        QCOMPARE(names(entries), (QStringList{"b", "c", "a"}));
+        QVERIFY(!entries[2].isResponding && !entries[2].dissents && !entries[0].dissents);
+    }
+
+    void providesTextRoles() {
+        ReportedStateModel model;
+        QAbstractItemModelTester tester(&model,
+                                        QAbstractItemModelTester::FailureReportingMode::QtTest);
+        NodeRecord record;
+        record.name = QStringLiteral("x");
+        record.addSuspecter({QStringLiteral("b"), Suspecter::Source::Direct, false});
+        const auto entries = collect({PolledView::make("a", poller::ReportedState::Alive, 4, 1),
+                                      PolledView::make("c", poller::ReportedState::Alive, 4, 1),
+                                      PolledView::make("b", poller::ReportedState::Suspect, 4, 2)},
+                                     record);
+        model.setEntries(entries, 5000);
+        QCOMPARE(model.rowCount(), 3);
+        QCOMPARE(model.dissenterCount(), 1);
+        const QModelIndex first = model.index(0);
+        QCOMPARE(first.data(ReportedStateModel::ObserverRole).toString(), QStringLiteral("b"));
+        QCOMPARE(first.data(ReportedStateModel::StateTextRole).toString(),
+                 QStringLiteral("suspect (4)"));
+        QCOMPARE(first.data(ReportedStateModel::RemarkRole).toString(),
+                 QStringLiteral("first hand"));
+        QCOMPARE(first.data(ReportedStateModel::AgeRole).toString(), QStringLiteral("> 3.0 s"));
+        QCOMPARE(first.data(Qt::AccessibleTextRole).toString(),
+                 QStringLiteral("b: suspect (4) for more than 3.0 s, first hand"));
+        ReportedStateModel silent;
+        silent.setEntries(collect({{MemberViewBuilder("d")}}, record), 5000);
+        QCOMPARE(silent.index(0).data(ReportedStateModel::AgeRole).toString(), QString());
+        QCOMPARE(silent.index(0).data(Qt::AccessibleTextRole).toString(),
+                 QStringLiteral("d: not listed"));
+        QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
+        QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
+        model.setEntries(entries, 5100);
+        QCOMPARE(changed.count(), 0);
+        model.setEntries(entries, 6100);
+        QCOMPARE(changed.count(), 1);
+        QCOMPARE(reset.count(), 0);
+        model.setEntries({}, 7000);
+        QCOMPARE(reset.count(), 1);
+    }
+};
+
+SWIMSCOPE_GUI_TEST(ReportedStateModelTest)
+#include "reported_state_model_test.moc"

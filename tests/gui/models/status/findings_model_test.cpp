@@ -1,0 +1,102 @@
+#include "gui/models/status/findings_model.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QSignalSpy>
+
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/status_builder.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class FindingsModelTest : public QObject {
+    Q_OBJECT
+
+    static QJsonObject exported(const FindingsModel& model, int row) {
+        return QJsonDocument::fromJson(toJson(model.exportRows({row})).toUtf8())
+            .array()
+            .at(0)
+            .toObject();
+    }
+
+private Q_SLOTS:
+    void exposesAllFindingFields() {
+        FindingsModel model;
+        QSignalSpy updated(&model, &FindingsModel::statusUpdated);
+        EventBuilder events;
+        const base::Instant since = events.instant();
+        events.after(5000);
+        model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("g", since)}).take());
+        QCOMPARE(updated.count(), 1);
+        const QModelIndex text = model.index(0, FindingsModel::Text);
+        QCOMPARE(text.data().toString(), QStringLiteral("The member g is gone"));
+        QCOMPARE(model.index(0, FindingsModel::Severity).data().toString(),
+                 QStringLiteral("Warning"));
+        QCOMPARE(text.data(FindingsModel::SinceRole).toLongLong(), kStart);
+        QCOMPARE(text.data(FindingsModel::UntilRole).toLongLong(), 0);
+        QCOMPARE(text.data(FindingsModel::NodesRole).toStringList(), QStringList({"g", "a"}));
+        QCOMPARE(text.data(FindingsModel::EvidenceRole).toStringList().size(), 2);
+        QVERIFY(text.data(Qt::AccessibleTextRole).toString().startsWith("Warning: "));
+        QCOMPARE(model.countBySeverity(diagnosis::Severity::Warning), 1);
+        QCOMPARE(model.countBySeverity(diagnosis::Severity::Critical), 0);
+        QCOMPARE(model.updatedAt(), events.now());
+    }
+
+    void listsResolvedAfterActive() {
+        FindingsModel model;
+        EventBuilder events;
+        const base::Instant began = events.instant();
+        events.after(60000);
+        const base::Instant ended = events.instant();
+        model.apply(events
+                        .add(events::StatusUpdated{
+                            StatusBuilder().dead("g", ended).resolved("h", began, ended).healthy()})
+                        .take());
+        QCOMPARE(model.rowCount(), 2);
+        QCOMPARE(model.activeCount(), 1);
+        QCOMPARE(model.countBySeverity(diagnosis::Severity::Warning), 1);
+        const QModelIndex resolved = model.index(1, FindingsModel::Text);
+        QCOMPARE(resolved.data(FindingsModel::SinceRole).toLongLong(), kStart);
+        QCOMPARE(resolved.data(FindingsModel::UntilRole).toLongLong(), kStart + 60000);
+        QCOMPARE(exported(model, 1)["until"].toString(),
+                 QStringLiteral("2026-01-02T03:05:05.000Z"));
+        QVERIFY(model.toPlainText(1).contains("until 2026-01-02"));
+    }
+
+    void resetsOnlyWhenRowsChange() {
+        FindingsModel model;
+        EventBuilder events;
+        model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("g")}).take());
+        QSignalSpy resets(&model, &QAbstractItemModel::modelReset);
+        model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("g")}).take());
+        QCOMPARE(resets.count(), 0);
+        const QString key = model.keyAt(0);
+        model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("f").dead("g")}).take());
+        QCOMPARE(resets.count(), 1);
+        QCOMPARE(model.rowOf(key), 1);
+        model.clear();
+        QCOMPARE(model.rowOf(key), -1);
+        QCOMPARE(model.rowCount(), 0);
+        QVERIFY(!model.headline().isKnown());
+    }
+
+    void exportsAsTextAndJson() {
+        FindingsModel model;
+        EventBuilder events;
+        model.apply(
+            events.add(events::StatusUpdated{StatusBuilder().dead("g", events.instant())}).take());
+        QVERIFY(model.toPlainText(0).contains("- nobody holds g alive"));
+        const QJsonObject json = exported(model, 0);
+        QCOMPARE(json["cause"].toString(), QStringLiteral("dead"));
+        QCOMPARE(json["severity"].toString(), QStringLiteral("warning"));
+        QCOMPARE(json["since"].toString(), QStringLiteral("2026-01-02T03:04:05.000Z"));
+        QVERIFY(!json.contains("until"));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(FindingsModelTest)
+#include "findings_model_test.moc"

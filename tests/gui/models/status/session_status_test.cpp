@@ -1,0 +1,270 @@
+#include "gui/models/status/session_status.h"
+
+#include <QSignalSpy>
+#include <QtTest>
+
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/support/diagnosis_builder.h"
+
+using namespace swimscope::gui;
+using swimscope::gui::test::EventBuilder;
+namespace base = swimscope::base;
+namespace diagnosis = swimscope::diagnosis;
+namespace events = swimscope::events;
+namespace swim = swimscope::swim;
+
+class SessionStatusTest : public QObject {
+    Q_OBJECT
+
+    using Phase = SessionStatus::Phase;
+    using Severity = events::SessionNotice::Severity;
+
+    static events::NodeMetrics traffic(std::uint64_t in, std::uint64_t out) {
+        events::NodeMetrics report;
+        report.counters.modify([=](swim::Counters& counters) {
+            counters.packetsIn = in;
+            counters.packetsOut = out;
+            counters.rejected = 3;
+            counters.health = 2;
+        });
+        report.dropped = 7;
+        return report;
+    }
+
+private Q_SLOTS:
+    void payloadLimitsFollowSession() {
+        SessionStatus status;
+        status.setStarting("me", /*demo=*/false, AccessMode::Join);
+        events::SessionStarted started;
+        started.app = "serf";
+        started.payloadLimits.raw.bestEffort = 1000;
+        EventBuilder events;
+        status.apply(events.add(started).take());
+        QCOMPARE(status.rawLimit().bestEffort, 1000);
+        QVERIFY(status.rawLimit().broadcastIsUserEvent);
+        events::ConnectionState observing;
+        observing.mode = AccessMode::ObserveTcp;
+        started = {};
+        started.app = "auto";
+        status.apply(events.add(observing).add(started).take());
+        QCOMPARE(status.rawLimit().bestEffort, 0);
+        QVERIFY(status.rawLimit().broadcastIsUserEvent);
+    }
+
+    void observeSessionConnectsOnFirstResponse() {
+        using swimscope::gui::test::addPollRound;
+        using swimscope::gui::test::MemberViewBuilder;
+        namespace poller = swimscope::poller;
+        SessionStatus status;
+        status.setStarting({}, /*demo=*/false, AccessMode::ObserveTcp);
+        QVERIFY(status.isObserving());
+        EventBuilder events;
+        status.apply(events.started("").take());
+        QCOMPARE(status.phase(), Phase::Starting);
+        const auto reason = swimscope::test::makeEndpointDiagnosis(
+            "10.0.0.1:7946", swimscope::diagnosis::CauseCode::NothingListens,
+            "Nothing listens there.");
+        events.add(swimscope::events::EndpointDiagnosed{1, reason});
+        status.apply(events.take());
+        QVERIFY(status.failure() != nullptr);
+        QVERIFY(*status.failure() == reason);
+        events::ConnectionState joined;
+        joined.kind = events::ConnectionState::Kind::Joined;
+        status.apply(events.add(joined).take());
+        QVERIFY2(status.failure() == nullptr, "whom others list needs no seed any more");
+        status.apply(events.add(events::ConnectionState()).take());
+        QVERIFY(status.failure() != nullptr);
+        addPollRound(events.after(500), {MemberViewBuilder("a").add("a")});
+        addPollRound(events.after(500), {MemberViewBuilder("b").add("a")});
+        status.apply(events.take());
+        QCOMPARE(status.phase(), Phase::Observing);
+        QCOMPARE(status.observerCount(), 2);
+        QCOMPARE(status.oldestResponseTime(), swimscope::gui::test::kStart + 500);
+        QVERIFY(status.failure() == nullptr);
+        poller::PollProgress round;
+        round.done = true;
+        round.answered = 1;
+        round.elapsed = std::chrono::milliseconds(5);
+        events.after(2000).add(poller::PollerEvent(round));
+        addPollRound(events, {MemberViewBuilder("b").add("a")});
+        status.apply(events.take());
+        QCOMPARE(status.observerCount(), 1);
+        addPollRound(events.after(500), {MemberViewBuilder("a").add("a").add("b")});
+        status.apply(events.take());
+        QCOMPARE(status.observerCount(), 2);
+        auto later = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
+        QCOMPARE(later->members[1].name(), std::string_view("b"));
+        diagnosis::NodeEvaluation departed = *later->members[1].evaluation();
+        departed.nodeVerdict.verdict = diagnosis::Verdict::Left;
+        later->members.edit(1) = {later->members[1].identity(), departed};
+        status.apply(events.add(events::StatusUpdated{later}).take());
+        QCOMPARE(status.observerCount(), 1);
+    }
+
+    void keepsAPersistentWarningAfterTheJoin() {
+        SessionStatus status;
+        status.setStarting({}, /*demo=*/false, AccessMode::Join);
+        events::ConnectionState joined;
+        joined.mode = AccessMode::Join;
+        joined.kind = events::ConnectionState::Kind::Joined;
+        const events::SessionNotice warning{Severity::Warning,
+                                            swimscope::base::verbatim("conflict"),
+                                            /*persistent=*/true};
+        status.apply(EventBuilder().add(warning).add(joined).take());
+        QCOMPARE(status.notice(), QStringLiteral("conflict"));
+        status.setStarting({}, /*demo=*/false, AccessMode::Join);
+        QCOMPARE(status.notice(), QString());
+    }
+
+    void keepsJoinErrorUntilJoined() {
+        SessionStatus status;
+        status.setStarting({}, /*demo=*/false, AccessMode::Join);
+        EventBuilder events;
+        const auto reason = swimscope::base::verbatim("the name a is taken");
+        events.add(events::SessionNotice{Severity::Error, reason}).add(events::ConnectionState());
+        swimscope::gui::test::addPollRound(events,
+                                           {swimscope::gui::test::MemberViewBuilder("a").add("a")});
+        status.apply(events.take());
+        QCOMPARE(status.notice(), QStringLiteral("the name a is taken"));
+        events::ConnectionState joined;
+        joined.mode = AccessMode::Join;
+        joined.kind = events::ConnectionState::Kind::Joined;
+        status.apply(events.add(joined).take());
+        QCOMPARE(status.notice(), QString());
+    }
+
+    void observeSessionDetectsApplication() {
+        namespace poller = swimscope::poller;
+        SessionStatus status;
+        status.setStarting({}, /*demo=*/false, AccessMode::ObserveTcp);
+        EventBuilder events;
+        events::SessionStarted started;
+        started.app = "auto";
+        events.add(started);
+        const auto detectApp = [&](const std::string& state, bool partial) {
+            auto view = std::make_shared<poller::MemberView>();
+            view->observer = "a";
+            view->userState = swimscope::base::toBytes(std::string_view(state));
+            view->partial = partial;
+            view->requestedAt = view->receivedAt = events.instant();
+            events.add(poller::PollerEvent(poller::FetchSucceeded{std::move(view)}));
+            status.apply(events.take());
+            return status.app();
+        };
+        QCOMPARE(detectApp("", /*partial=*/true), QStringLiteral("auto"));
+        QCOMPARE(detectApp("words of somebody", /*partial=*/false), QStringLiteral("plain"));
+    }
+
+    void followsSessionLifecycle() {
+        SessionStatus status;
+        QSignalSpy changed(&status, &SessionStatus::changed);
+        QCOMPARE(status.phase(), Phase::Offline);
+        status.setStarting("me", /*demo=*/true);
+        QCOMPARE(status.phase(), Phase::Starting);
+        QVERIFY(status.demo());
+        events::SessionStarted started;
+        started.name = "me-2";
+        started.address = {base::IpAddress::v4(127, 0, 0, 1), 7946};
+        started.app = "serf";
+        started.label = "eu";
+        started.encrypted = true;
+        EventBuilder events;
+        status.apply(events.add(started).take());
+        QCOMPARE(status.phase(), Phase::Joined);
+        QCOMPARE(status.nodeName(), QStringLiteral("me-2"));
+        QCOMPARE(status.address(), QStringLiteral("127.0.0.1:7946"));
+        QCOMPARE(status.app(), QStringLiteral("serf"));
+        QCOMPARE(status.label(), QStringLiteral("eu"));
+        QVERIFY(status.encrypted());
+        status.setLeaving();
+        QCOMPARE(status.phase(), Phase::Leaving);
+        status.setEnded({});
+        QCOMPARE(status.phase(), Phase::Ended);
+        QVERIFY(status.notice().isEmpty());
+        QCOMPARE(changed.count(), 4);
+    }
+
+    void resetsOnNewSession() {
+        SessionStatus status;
+        EventBuilder events;
+        status.apply(
+            events.started("old").add(traffic(5, 5)).notice(Severity::Error, "bad").take());
+        status.setStarting("new", /*demo=*/false);
+        QVERIFY(status.address().isEmpty());
+        QVERIFY(status.notice().isEmpty());
+        QVERIFY(!status.noticeIsError());
+        QCOMPARE(status.dropped(), std::uint64_t(0));
+        QCOMPARE(status.healthScore(), 0u);
+    }
+
+    void computesRecentPacketRate() {
+        SessionStatus status;
+        EventBuilder events;
+        status.apply(events.add(traffic(1000, 500)).take());
+        QCOMPARE(status.trafficRate().in, 0.0);
+        status.apply(events.after(1000).add(traffic(1040, 510)).take());
+        QCOMPARE(status.trafficRate().in, 40.0);
+        QCOMPARE(status.trafficRate().out, 10.0);
+        for (int i = 0; i < 10; ++i) {
+            status.apply(events.after(1000).add(traffic(1040, 510)).take());
+        }
+        QCOMPARE(status.trafficRate().in, 0.0);
+        QCOMPARE(status.dropped(), std::uint64_t(7));
+        QCOMPARE(status.rejected(), std::uint64_t(3));
+        QCOMPARE(status.healthScore(), 2u);
+    }
+
+    void showsLatestWarningUntilResolved() {
+        SessionStatus status;
+        EventBuilder events;
+        status.apply(events.notice(Severity::Warning, "seed is silent").take());
+        QCOMPARE(status.notice(), QStringLiteral("seed is silent"));
+        QVERIFY(!status.noticeIsError());
+        status.apply(events.notice(Severity::Info, "joined").take());
+        QVERIFY(status.notice().isEmpty());
+
+        status.apply(events.notice(Severity::Warning, "seed is silent").take());
+        status.apply(events.addSwimEvent(swim::PushPullDone{{}, true, true, 5, 0}).take());
+        QVERIFY(status.notice().isEmpty());
+    }
+
+    void keepsErrors() {
+        SessionStatus status;
+        EventBuilder events;
+        status.apply(events.notice(Severity::Error, "broken").notice(Severity::Info, "hm").take());
+        QCOMPARE(status.notice(), QStringLiteral("broken"));
+        QVERIFY(status.noticeIsError());
+    }
+
+    void warnsOnNameConflict() {
+        SessionStatus status;
+        EventBuilder events;
+        status.apply(
+            events.addSwimEvent(swim::NameTaken{{base::IpAddress::v4(10, 0, 0, 9), 7946}}).take());
+        QVERIFY(status.notice().contains("10.0.0.9:7946"));
+    }
+
+    void ignoresUnrelatedEvents() {
+        SessionStatus status;
+        QSignalSpy changed(&status, &SessionStatus::changed);
+        EventBuilder events;
+        status.apply(events.joined("a").probeAcked("a", 1).seenBy(1).started("demo-1").take());
+        QCOMPARE(changed.count(), 0);
+        QCOMPARE(status.phase(), Phase::Offline);
+    }
+
+    void endsWithAReason() {
+        SessionStatus status;
+        EventBuilder events;
+        status.apply(events.started("me")
+                         .add(events::SessionEnded{base::verbatim("left the cluster")})
+                         .take());
+        QCOMPARE(status.phase(), Phase::Ended);
+        QCOMPARE(status.notice(), QStringLiteral("left the cluster"));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(SessionStatusTest)
+#include "session_status_test.moc"

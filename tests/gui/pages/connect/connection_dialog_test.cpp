@@ -1,0 +1,191 @@
+#include "gui/pages/connect/connection_dialog.h"
+
+#include <QComboBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTemporaryDir>
+#include <QToolButton>
+
+#include "gui/models/connection/key_store.h"
+#include "gui/pages/connect/mode_selector.h"
+#include "tests/gui/support/fake_keyring.h"
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+using swimscope::gui::test::FakeKeyring;
+using swimscope::gui::test::FakeKeyringStore;
+using swimscope::gui::test::findUnnamedWidgets;
+
+class ConnectionDialogTest : public QObject {
+    Q_OBJECT
+
+    QTemporaryDir m_directory;
+    FakeKeyringStore m_keyring;
+    ProfileStore m_store{m_directory.path()};
+    KeyStore m_vault{std::make_unique<FakeKeyring>(m_keyring)};
+    std::unique_ptr<ConnectionDialog> m_dialog;
+
+    QLineEdit& edit(const char* name) { return *m_dialog->findChild<QLineEdit*>(name); }
+    QPushButton& connectButton() { return *m_dialog->findChild<QPushButton*>("connectButton"); }
+    static QString key(int bytes) { return QString::fromLatin1(QByteArray(bytes, 'k').toBase64()); }
+
+private Q_SLOTS:
+    void init() {
+        m_dialog = std::make_unique<ConnectionDialog>(m_store, m_vault);
+        m_dialog->editProfile({});
+        m_dialog->show();
+    }
+
+    void observeModeRequiresSeedButNoName() {
+        auto& selector = *m_dialog->findChild<ModeSelector*>();
+        selector.setMode(AccessMode::ObserveTcp);
+        QVERIFY(!connectButton().isEnabled());
+        QVERIFY(!m_dialog->validationError().isEmpty());
+        QVERIFY(!edit("nameEdit").isEnabled());
+        QVERIFY(!edit("nameEdit").accessibleDescription().isEmpty());
+        edit("seedsEdit").setText("10.0.0.1:7946");
+        QVERIFY(connectButton().isEnabled());
+        QCOMPARE(m_dialog->settings().mode, AccessMode::ObserveTcp);
+        selector.setMode(AccessMode::Join);
+        QVERIFY(edit("nameEdit").isEnabled());
+        QCOMPARE(m_dialog->settings().mode, AccessMode::Join);
+    }
+
+    void rejectsInvalidKeyWithReason() {
+        edit("keysEdit").setText(key(15));
+        QVERIFY(!connectButton().isEnabled());
+        const QString reason = m_dialog->validationError();
+        QVERIFY2(reason.contains("15"), qPrintable(reason));
+        QCOMPARE(connectButton().toolTip(), reason);
+        QCOMPARE(connectButton().accessibleDescription(), reason);
+        QCOMPARE(edit("keysEdit").property("validity").toString(), QStringLiteral("wrong"));
+        QCOMPARE(edit("keysEdit").accessibleDescription(), reason);
+        edit("keysEdit").setText(key(16));
+        QVERIFY(connectButton().isEnabled());
+        QCOMPARE(m_dialog->validationError(), QString());
+        QCOMPARE(connectButton().toolTip(), QString());
+    }
+
+    void rejectsInvalidField_data() {
+        QTest::addColumn<QString>("field");
+        QTest::addColumn<QString>("text");
+        QTest::newRow("seeds") << "seedsEdit"
+                               << "host:x";
+        QTest::newRow("bind") << "bindEdit"
+                              << "1.2.3.4:99999";
+        QTest::newRow("advertise") << "advertiseEdit"
+                                   << "a:1 b:2";
+        QTest::newRow("label") << "labelEdit" << QString(256, 'x');
+        QTest::newRow("tags") << "tagsEdit"
+                              << "novalue";
+        QTest::newRow("metadata") << "metadataEdit" << QString(513, 'x');
+    }
+    void rejectsInvalidField() {
+        QFETCH(QString, field);
+        QFETCH(QString, text);
+        edit(qPrintable(field)).setText(text);
+        QVERIFY(!connectButton().isEnabled());
+        QVERIFY(!m_dialog->validationError().isEmpty());
+    }
+
+    void returnsEnteredSettings() {
+        edit("seedsEdit").setText("10.0.0.1:7946, b:1");
+        edit("nameEdit").setText("scope");
+        edit("keysEdit").setText(key(32));
+        edit("labelEdit").setText("blue");
+        edit("bindEdit").setText("10.0.0.7:0");
+        edit("tagsEdit").setText("role=scope");
+        auto& app = *m_dialog->findChild<QComboBox*>("dialectChoice");
+        app.setCurrentIndex(app.findData("serf"));
+        m_dialog->findChild<QComboBox*>("timingChoice")->setCurrentIndex(2);
+        QVERIFY(connectButton().isEnabled());
+        connectButton().click();
+        QCOMPARE(m_dialog->result(), int(QDialog::Accepted));
+        const ConnectionSettings settings = m_dialog->settings();
+        QCOMPARE(settings.seeds, (QStringList{"10.0.0.1:7946", "b:1"}));
+        QCOMPARE(settings.name, QStringLiteral("scope"));
+        QCOMPARE(settings.keys, QVector<QByteArray>{QByteArray(32, 'k')});
+        QCOMPARE(settings.label, QStringLiteral("blue"));
+        QCOMPARE(settings.bind, QStringLiteral("10.0.0.7:0"));
+        QCOMPARE(settings.tags.value("role"), QStringLiteral("scope"));
+        QCOMPARE(settings.app, QStringLiteral("serf"));
+        QCOMPARE(settings.timing, QStringLiteral("local"));
+        QCOMPARE(settings.demoNodes, 0);
+    }
+
+    void loadsGivenProfile() {
+        ClusterProfile profile;
+        ConnectionSettings& settings = profile.settings;
+        settings.seeds = QStringList{"a:1"};
+        settings.keys = {QByteArray(16, 'x')};
+        settings.timing = "wan";
+        ConnectionDialog dialog(m_store, m_vault);
+        QCOMPARE(dialog.settings().mode, AccessMode::ObserveTcp);
+        dialog.editProfile(profile);
+        QCOMPARE(dialog.settings().seeds, settings.seeds);
+        QCOMPARE(dialog.settings().keys, settings.keys);
+        QCOMPARE(dialog.settings().timing, settings.timing);
+    }
+
+    void masksKeysUntilRevealed() {
+        QCOMPARE(edit("keysEdit").echoMode(), QLineEdit::Password);
+        m_dialog->findChild<QToolButton*>("showKeysButton")->click();
+        QCOMPARE(edit("keysEdit").echoMode(), QLineEdit::Normal);
+    }
+
+    void labelsConnectButtonWithAction() {
+        QCOMPARE(connectButton().text(), QStringLiteral("Start alone"));
+        edit("seedsEdit").setText("a:1");
+        QCOMPARE(connectButton().text(), QStringLiteral("Join the cluster"));
+    }
+
+    void showsFailureUntilEdited() {
+        auto* failure = m_dialog->findChild<QLabel*>("connectionFailure");
+        QVERIFY(failure->isHidden());
+        m_dialog->setFailure("Nobody answers.");
+        QVERIFY(!failure->isHidden());
+        QCOMPARE(failure->text(), QStringLiteral("Nobody answers."));
+        edit("nameEdit").setText("x");
+        QVERIFY(failure->isHidden());
+    }
+
+    void remembersAppChoiceAcrossModes() {
+        auto& selector = *m_dialog->findChild<ModeSelector*>();
+        auto& app = *m_dialog->findChild<QComboBox*>("dialectChoice");
+        QCOMPARE(app.count(), 3);
+        selector.setMode(AccessMode::ObserveTcp);
+        QCOMPARE(m_dialog->settings().app, QStringLiteral("auto"));
+        app.setCurrentIndex(app.findData("alertmanager"));
+        selector.setMode(AccessMode::Join);
+        QCOMPARE(m_dialog->settings().app, QStringLiteral("auto"));
+        selector.setMode(AccessMode::Observe);
+        QCOMPARE(m_dialog->settings().app, QStringLiteral("alertmanager"));
+    }
+
+    void showsAdvancedSettingsOnRequestOrIfSet() {
+        QVERIFY(!edit("bindEdit").isVisible());
+        m_dialog->findChild<QPushButton*>("advancedButton")->click();
+        QVERIFY(edit("bindEdit").isVisible());
+        ClusterProfile profile;
+        profile.settings.mode = AccessMode::ObserveTcp;
+        m_dialog->editProfile(profile);
+        QVERIFY(!edit("bindEdit").isVisible());
+        profile.settings.bind = "10.0.0.7:0";
+        m_dialog->editProfile(profile);
+        QVERIFY(edit("bindEdit").isVisible());
+    }
+
+    void fitsASmallScreen() {
+        QVERIFY2(m_dialog->minimumSizeHint().width() <= 920,
+                 qPrintable(QString::number(m_dialog->minimumSizeHint().width())));
+        QVERIFY2(m_dialog->minimumSizeHint().height() <= 560,
+                 qPrintable(QString::number(m_dialog->minimumSizeHint().height())));
+    }
+
+    void hasAccessibleNames() { QCOMPARE(findUnnamedWidgets(*m_dialog).join('\n'), QString()); }
+};
+
+SWIMSCOPE_GUI_TEST(ConnectionDialogTest)
+#include "connection_dialog_test.moc"

@@ -1,0 +1,141 @@
+#include "gui/pages/connect/welcome_page.h"
+
+#include <QLabel>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QPushButton>
+#include <QSignalSpy>
+
+#include "gui/widgets/style/style_sheet.h"
+#include "gui/widgets/style/theme.h"
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/truncated_text.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class WelcomePageTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<WelcomePage> m_view;
+
+private Q_SLOTS:
+    void init() {
+        m_view = std::make_unique<WelcomePage>();
+        m_view->resize(1000, 600);
+        m_view->show();
+    }
+
+    void observesEnteredAddress() {
+        QSignalSpy requested(m_view.get(), &WelcomePage::observeRequested);
+        QSignalSpy dialog(m_view.get(), &WelcomePage::connectRequested);
+        auto* seed = m_view->findChild<QLineEdit*>("welcomeSeed");
+        auto* problem = m_view->findChild<QLabel*>("welcomeProblem");
+        QTest::keyClick(seed, Qt::Key_Return);
+        QVERIFY(requested.isEmpty());
+        QVERIFY(problem->isVisible());
+        QTest::keyClicks(seed, " 10.0.0.1:7946 ");
+        QVERIFY(!problem->isVisible());
+        QTest::keyClick(seed, Qt::Key_Return);
+        QCOMPARE(requested.count(), 1);
+        QCOMPARE(requested.at(0).at(0).toString(), QStringLiteral("10.0.0.1:7946"));
+        m_view->findChild<QPushButton*>("welcomeMore")->click();
+        QCOMPARE(dialog.count(), 1);
+    }
+
+    void reopensRecentCluster() {
+        auto* list = m_view->findChild<QListWidget*>("recentList");
+        QVERIFY(!list->isVisible());
+        QVERIFY(m_view->findChild<QLabel*>("noRecent")->isVisible());
+        RecentCluster recent;
+        recent.profile = "id";
+        recent.name = "prod-eu";
+        recent.settings.mode = AccessMode::Observe;
+        recent.lastUsedAt = 1;
+        m_view->setRecent({recent, recent}, 120'001);
+        QVERIFY(list->isVisible());
+        QCOMPARE(list->count(), 2);
+        QCOMPARE(list->item(0)->data(Qt::AccessibleTextRole).toString(),
+                 QStringLiteral("prod-eu, Tap, 2 min ago"));
+        QSignalSpy requested(m_view.get(), &WelcomePage::recentRequested);
+        QTest::mouseClick(list->viewport(), Qt::LeftButton, {},
+                          list->visualItemRect(list->item(1)).center());
+        QCOMPARE(requested.count(), 1);
+        QCOMPARE(requested.at(0).at(0).value<RecentCluster>().profile, QStringLiteral("id"));
+        auto* title = m_view->findChild<QLabel*>("recentTitle");
+        QCOMPARE(title->text(), QStringLiteral("Recent"));
+        recent.lastUsedAt = 0;
+        m_view->setRecent({recent}, 120'001);
+        QCOMPARE(title->text(), QStringLiteral("Recent and saved"));
+        QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString());
+    }
+
+    void fitsRecentClustersAtAnyWindowSize() {
+        RecentCluster recent;
+        recent.name = "consul-server-3.node.eu-west.cluster.local";
+        recent.production = true;
+        recent.settings.seeds = QStringList{"10.0.0.1:7946"};
+        recent.lastUsedAt = 1;
+        m_view->setStyleSheet(styleSheet(Theme::light()));
+        m_view->setLessons(QStringList(9, "The probe and the indirect probe"));
+        m_view->setRecent(QList<RecentCluster>(5, recent), 120'001);
+        for (const QSize size : {QSize(1280, 770), QSize(1024, 770), QSize(1024, 570)}) {
+            m_view->resize(size);
+            QCoreApplication::sendPostedEvents();
+            QCoreApplication::processEvents();
+            QCOMPARE(m_view->size(), size);
+            const auto* list = m_view->findChild<QListWidget*>("recentList");
+            const auto* more = m_view->findChild<QPushButton*>("welcomeMore");
+            QVERIFY(!list->geometry().intersects(more->geometry()));
+            const QWidget* row = list->itemWidget(list->item(0));
+            QTRY_VERIFY_WITH_TIMEOUT(list->viewport()->rect().contains(row->geometry()), 30'000);
+            QVERIFY(more->parentWidget()->rect().contains(more->geometry()));
+            QCOMPARE(findTruncatedText(*m_view, Tooltips::NotAllowed).filter("is cut").join('\n'),
+                     QString());
+        }
+    }
+
+    void showsFocusInRecentList() {
+        m_view->setStyleSheet(styleSheet(Theme::light()));
+        RecentCluster recent;
+        recent.name = "prod-eu";
+        m_view->setRecent({recent, recent}, 0);
+        auto* list = m_view->findChild<QListWidget*>("recentList");
+        m_view->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_view.get()));
+        const QImage before = grabImage(*list);
+        list->setFocus(Qt::TabFocusReason);
+        QTRY_VERIFY(list->hasFocus());
+        QVERIFY(grabImage(*list) != before);
+    }
+
+    void opensDemosOfSeveralSizes() {
+        QSignalSpy requested(m_view.get(), &WelcomePage::demoRequested);
+        for (const char* name : {"demo3", "demo5", "demo20"}) {
+            m_view->findChild<QPushButton*>(name)->click();
+        }
+        QCOMPARE(requested.count(), 3);
+        QCOMPARE(requested.at(2).at(0).toInt(), 20);
+    }
+
+    void showsFullLessonTitles() {
+        m_view->setLessons({"The probe and the indirect probe", "The slow member and Lifeguard"});
+        m_view->resize(1280, 700);
+        QCoreApplication::processEvents();
+        for (const char* name : {"lesson1", "lesson2"}) {
+            const auto* button = m_view->findChild<QPushButton*>(name);
+            QVERIFY(button->width() >= button->sizeHint().width());
+        }
+    }
+
+    void fitsItsSmallestWindow() {
+        QVERIFY2(m_view->minimumSizeHint().width() <= 760,
+                 qPrintable(QString::number(m_view->minimumSizeHint().width())));
+    }
+
+    void hasAccessibleNames() { QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString()); }
+};
+
+SWIMSCOPE_GUI_TEST(WelcomePageTest)
+#include "welcome_page_test.moc"

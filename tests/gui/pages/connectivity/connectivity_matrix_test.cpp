@@ -1,0 +1,40 @@
+#include "gui/pages/connectivity/connectivity_matrix.h"
+
+#include "gui/widgets/style/theme.h"
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class ConnectivityMatrixTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void showsReachableAndUnreachableLinks() {
+        ConnectivityModel model;
+        EventBuilder builder;
+        poller::LinkProbed probed;
+        probed.from = "a";
+        probed.to = "b";
+        probed.verdict = poller::LinkProbed::Verdict::Reachable;
+        probed.rtt = std::chrono::milliseconds(3);
+        builder.add(poller::PollerEvent{probed});
+        std::swap(probed.from, probed.to);
+        probed.rtt.reset();
+        probed.verdict = poller::LinkProbed::Verdict::Unreachable;
+        model.apply(builder.add(poller::PollerEvent{probed}).take());
+        ConnectivityMatrix matrix(model);
+        matrix.resize(500, 300);
+        matrix.syncWithModel();
+        QVERIFY(countPixels(grabImage(matrix), theme().errorB) > 50);
+        QCOMPARE(matrix.cellText(0, 1), QStringLiteral("a to b: reaches it in 3.0 ms"));
+        QCOMPARE(matrix.cellText(1, 0), QStringLiteral("b to a: does not reach it"));
+        QCOMPARE(matrix.describeLink(1, 0), QStringLiteral("does not reach it"));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(ConnectivityMatrixTest)
+#include "connectivity_matrix_test.moc"

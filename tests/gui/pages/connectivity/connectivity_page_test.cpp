@@ -1,0 +1,102 @@
+#include "gui/pages/connectivity/connectivity_page.h"
+
+#include <QLabel>
+#include <QListWidget>
+#include <QPushButton>
+#include <QSignalSpy>
+
+#include "gui/models/connectivity/connectivity_model.h"
+#include "gui/pages/connectivity/connectivity_matrix.h"
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class ConnectivityPageTest : public QObject {
+    Q_OBJECT
+
+    using Verdict = poller::LinkProbed::Verdict;
+
+    static void addProbeResult(EventBuilder& builder, const std::string& from,
+                               const std::string& to, Verdict verdict) {
+        poller::LinkProbed probed;
+        probed.from = from;
+        probed.to = to;
+        probed.verdict = verdict;
+        builder.add(poller::PollerEvent{probed});
+    }
+
+private Q_SLOTS:
+    void measuresOnDemand() {
+        ConnectivityModel model;
+        ConnectivityPage view(model);
+        view.show();
+        QVERIFY(view.findChild<QLabel*>("linksEmpty")->isVisible());
+        QSignalSpy requested(&view, &ConnectivityPage::measureRequested);
+        view.findChild<QPushButton*>("emptyMeasure")->click();
+        QCOMPARE(requested.count(), 1);
+        view.setUnavailableReason("it takes no datagrams");
+        QCOMPARE(view.findChild<QLabel*>("linksEmpty")->text(), QString("it takes no datagrams"));
+        QVERIFY(!view.findChild<QPushButton*>("emptyMeasure")->isVisible());
+        QVERIFY(!view.findChild<QPushButton*>("measureLinks")->isEnabled());
+    }
+
+    void showsProgressAndFailureReason() {
+        ConnectivityModel model;
+        ConnectivityPage view(model);
+        view.show();
+        const auto& note = *view.findChild<QLabel*>("linksEmpty");
+        const auto& again = *view.findChild<QPushButton*>("measureLinks");
+        model.beginMeasurement(3);
+        QVERIFY2(note.text().startsWith("Measuring"), qPrintable(note.text()));
+        QVERIFY(!again.isEnabled());
+        QVERIFY(!again.toolTip().isEmpty());
+        EventBuilder builder;
+        model.apply(
+            builder.commandResult(3, /*ok=*/false, "no member answers a ping of ours").take());
+        QVERIFY2(note.text().contains("no member answers a ping of ours"), qPrintable(note.text()));
+        QVERIFY(note.isVisible());
+        QVERIFY(again.isEnabled());
+    }
+
+    void countsUnmeasurablePairsSeparately() {
+        ConnectivityModel model;
+        ConnectivityPage view(model);
+        view.show();
+        const auto& progress = *view.findChild<QLabel*>("linksProgress");
+        model.beginMeasurement(3);
+        EventBuilder builder;
+        addProbeResult(builder, "a", "b", Verdict::Reachable);
+        model.apply(builder.take());
+        QCOMPARE(progress.text(), QStringLiteral("Measuring: 1 of 2 pairs"));
+        addProbeResult(builder, "b", "a", Verdict::HelperUnresponsive);
+        model.apply(builder.commandResult(3, /*ok=*/true, "done").take());
+        QCOMPARE(progress.text(), QStringLiteral("1 of 2 pairs, 1 could not be measured"));
+    }
+
+    void selectsAnomalousLinkFirst() {
+        ConnectivityModel model;
+        ConnectivityPage view(model);
+        view.resize(1000, 600);
+        view.show();
+        EventBuilder builder;
+        addProbeResult(builder, "a", "b", Verdict::Reachable);
+        addProbeResult(builder, "b", "a", Verdict::Unreachable);
+        addProbeResult(builder, "a", "c", Verdict::Reachable);
+        model.apply(builder.take());
+        QCOMPARE(view.findChild<QListWidget*>("oddLinks")->count(), 1);
+        QCOMPARE(view.findChild<QLabel*>("linkPair")->text(), QStringLiteral("b to a"));
+        QCOMPARE(view.findChild<QLabel*>("linkBack")->text(), QStringLiteral("reaches it"));
+        QCOMPARE(view.findChild<QLabel*>("linksProgress")->text(), QStringLiteral("3 of 6 pairs"));
+        QCOMPARE(view.rowContext().members, (QStringList{"b", "a"}));
+        QCOMPARE(view.plainRows(TablePage::Rows::Selected).count, 1);
+        QCOMPARE(view.plainRows(TablePage::Rows::Visible).count, 3);
+        QCOMPARE(findUnnamedWidgets(view).join('\n'), QString());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(ConnectivityPageTest)
+#include "connectivity_page_test.moc"

@@ -1,0 +1,207 @@
+#include "gui/pages/findings/findings_page.h"
+
+#include <QLabel>
+#include <QListView>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QToolButton>
+
+#include "gui/models/status/findings_model.h"
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/painted_text.h"
+#include "tests/gui/support/status_builder.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class FindingsPageTest : public QObject {
+    Q_OBJECT
+
+    template <typename Widget>
+    static Widget& find(QWidget& view, const char* name) {
+        return *view.findChild<Widget*>(QLatin1String(name));
+    }
+
+private Q_SLOTS:
+    void explainsEmptyState() {
+        FindingsModel model;
+        FindingsPage view(model);
+        view.show();
+        QVERIFY(find<QLabel>(view, "findingsEmpty").isVisible());
+        QVERIFY(!find<QListView>(view, "findingsList").isVisible());
+        const QString initialText = find<QLabel>(view, "findingsEmpty").text();
+        EventBuilder builder;
+        model.apply(builder.add(events::StatusUpdated{StatusBuilder().healthy()}).take());
+        auto& empty = find<QLabel>(view, "findingsEmpty");
+        QVERIFY(empty.text() != initialText);
+        view.resize(900, 500);
+        QCoreApplication::processEvents();
+        const auto lines = paintedTexts(empty);
+        QVERIFY(!lines.isEmpty());
+        QVERIFY(qAbs(lines.first().bounds.center().x() - empty.rect().center().x()) < 20);
+        QVERIFY(qAbs(lines.first().bounds.center().y() - empty.rect().center().y()) < 20);
+    }
+
+    void showsSelectedFindingAndItsNode() {
+        FindingsModel model;
+        FindingsPage view(model);
+        view.resize(900, 500);
+        view.show();
+        EventBuilder builder;
+        model.apply(builder.add(events::StatusUpdated{StatusBuilder().dead("g").dead("h")}).take());
+        QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("The member g is gone"));
+        QVERIFY(find<QLabel>(view, "findingEvidence").text().contains("its port refuses"));
+        QCOMPARE(find<QLabel>(view, "findingAdvice").text(), QStringLiteral("Start g again."));
+        QCOMPARE(find<QLabel>(view, "findingCount1").text(), QStringLiteral("2"));
+        view.select(1);
+        QSignalSpy requested(&view, &FindingsPage::nodeRequested);
+        find<QPushButton>(view, "findingShow").click();
+        QCOMPARE(requested.at(0).at(0).toString(), QStringLiteral("h"));
+        QCOMPARE(view.rowContext().members.value(0), QStringLiteral("h"));
+        QVERIFY(toJson(view.plainRows(TablePage::Rows::Selected)).contains("\"warning\""));
+        QCOMPARE(view.plainRows(TablePage::Rows::Visible).count, 2);
+        // Another one comes; the chosen one stays chosen.
+        model.apply(
+            builder.add(events::StatusUpdated{StatusBuilder().dead("f").dead("g").dead("h")})
+                .take());
+        QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("The member h is gone"));
+        QCOMPARE(findUnnamedWidgets(view).join('\n'), QString());
+    }
+
+    void offersAddressLookupOnlyIfManual() {
+        FindingsModel model;
+        FindingsPage view(model);
+        view.show();
+        EventBuilder builder;
+        model.apply(
+            builder.add(events::StatusUpdated{StatusBuilder().deadWithoutAddress("g").dead("h")})
+                .take());
+        auto& search = find<QPushButton>(view, "findingSearch");
+        QVERIFY(!search.isVisible());
+        view.setManualLookup(true);
+        QVERIFY(search.isVisible());
+        QSignalSpy requested(&view, &FindingsPage::lookupRequested);
+        search.click();
+        QCOMPARE(requested.count(), 1);
+        view.select(1);
+        QVERIFY(!search.isVisible());
+    }
+
+    void acknowledgesTheDeadNodesOfAFinding() {
+        FindingsModel model;
+        FindingsPage view(model);
+        view.resize(900, 500);
+        view.show();
+        EventBuilder builder;
+        model.apply(builder.add(events::StatusUpdated{StatusBuilder().reaped({"g", "h"}).dead("i")})
+                        .take());
+        auto& button = find<QPushButton>(view, "findingAcknowledge");
+        QVERIFY(button.isVisible());
+        QSignalSpy requested(&view, &FindingsPage::acknowledgeRequested);
+        button.click();
+        QCOMPARE(requested.at(0).at(0).toStringList(), (QStringList{"g", "h"}));
+        QVERIFY(requested.at(0).at(1).toBool());
+        model.apply(builder
+                        .add(events::StatusUpdated{
+                            StatusBuilder().reaped({"g", "h"}).acknowledged().dead("i")})
+                        .take());
+        QVERIFY(model.index(0, 0).data(FindingsModel::AcknowledgedRole).toBool());
+        QCOMPARE(button.text(), QStringLiteral("Undo acknowledgment"));
+        button.click();
+        QVERIFY(!requested.at(1).at(1).toBool());
+        view.select(1);
+        QVERIFY(!button.isVisible());
+    }
+
+    void emittedNameSurvivesCardRefresh() {
+        FindingsModel model;
+        FindingsPage view(model);
+        EventBuilder builder;
+        model.apply(builder.add(events::StatusUpdated{StatusBuilder().dead("g").dead("h")}).take());
+        QString requestedName;
+        connect(&view, &FindingsPage::nodeRequested, this, [&](const QString& name) {
+            view.select(1);
+            requestedName = name;
+        });
+        find<QPushButton>(view, "findingShow").click();
+        QCOMPARE(requestedName, QStringLiteral("g"));
+    }
+
+    void filtersActiveAndResolved() {
+        FindingsModel model;
+        FindingsPage view(model);
+        view.resize(900, 500);
+        view.show();
+        EventBuilder builder;
+        const base::Instant since = builder.instant();
+        builder.after(60000);
+        model.apply(builder
+                        .add(events::StatusUpdated{
+                            StatusBuilder().dead("g").resolved("h", since, builder.instant())})
+                        .take());
+        auto& list = find<QListView>(view, "findingsList");
+        QVERIFY(!list.isRowHidden(0) && !list.isRowHidden(1));
+        find<QToolButton>(view, "findingsShown2").click();
+        QVERIFY(list.isRowHidden(0) && !list.isRowHidden(1));
+        QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("The member h is gone"));
+        QVERIFY(!find<QLabel>(view, "findingAdvice").isVisible());
+        find<QToolButton>(view, "findingsShown1").click();
+        QVERIFY(!list.isRowHidden(0) && list.isRowHidden(1));
+        QVERIFY(find<QLabel>(view, "findingAdvice").isVisible());
+        view.select(1);
+        QVERIFY(!list.isRowHidden(1));
+        QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("The member h is gone"));
+    }
+
+    void mutesSelectedFinding() {
+        FindingsModel model;
+        FindingsPage view(model);
+        view.show();
+        EventBuilder builder;
+        model.apply(builder.add(events::StatusUpdated{StatusBuilder().dead("g")}).take());
+        auto& mute = find<QPushButton>(view, "findingMute");
+        QVERIFY(!mute.isVisible());
+        QStringList muted;
+        view.setMutePredicate([&](const QString& key) { return muted.contains(key); });
+        connect(&view, &FindingsPage::muteRequested, this,
+                [&](const QString& key, bool) { muted << key; });
+        QVERIFY(mute.isVisible() && !mute.isChecked());
+        mute.click();
+        QCOMPARE(muted, QStringList{"dead g"});
+        QVERIFY(mute.isChecked());
+    }
+
+    void rechecksLinkFindingByMeasuring() {
+        FindingsModel model;
+        FindingsPage view(model);
+        EventBuilder builder;
+        model.apply(builder
+                        .add(events::StatusUpdated{StatusBuilder().finding(
+                            diagnosis::CauseCode::LinkOneWay, "a", diagnosis::Severity::Warning)})
+                        .take());
+        view.setCanPoll(true);
+        QSignalSpy measured(&view, &FindingsPage::measureRequested);
+        QSignalSpy read(&view, &FindingsPage::pollRequested);
+        find<QPushButton>(view, "findingCheck").click();
+        QCOMPARE(measured.count(), 1);
+        QCOMPARE(read.count(), 0);
+    }
+
+    void requestsPollOnlyWhenEnabled() {
+        FindingsModel model;
+        FindingsPage view(model);
+        view.setCanPoll(true);
+        QSignalSpy requested(&view, &FindingsPage::pollRequested);
+        find<QPushButton>(view, "findingCheck").click();
+        QCOMPARE(requested.count(), 1);
+        view.setCanPoll(false);
+        find<QPushButton>(view, "findingCheck").click();
+        QCOMPARE(requested.count(), 1);
+    }
+};
+
+SWIMSCOPE_GUI_TEST(FindingsPageTest)
+#include "findings_page_test.moc"

@@ -1,0 +1,226 @@
+#include "gui/pages/frame/connection_banner.h"
+
+#include <QDateTime>
+#include <QLabel>
+#include <QSignalSpy>
+#include <QToolButton>
+
+#include "gui/models/status/session_status.h"
+#include "gui/widgets/style/cluster_color.h"
+#include "gui/widgets/style/style_sheet.h"
+#include "gui/widgets/style/theme.h"
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/status_builder.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class ConnectionBannerTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<SessionStatus> m_status;
+    std::unique_ptr<ConnectionBanner> m_banner;
+
+    QString modeLabel() { return m_banner->findChild<QLabel*>("stripWord")->text(); }
+    QString description() { return m_banner->findChild<QLabel*>("stripClause")->text(); }
+    QToolButton& sendToggle() { return *m_banner->findChild<QToolButton*>("sendingPill"); }
+    void join() {
+        EventBuilder builder;
+        m_status->apply(builder.started("scope").take());
+    }
+    void becomeMember(std::uint32_t listedBy, std::uint32_t of) {
+        events::ConnectionState state;
+        state.mode = AccessMode::Join;
+        state.kind = events::ConnectionState::Kind::Joined;
+        state.listedBy = listedBy;
+        state.observerCount = of;
+        // Just now, so that no date makes it longer.
+        EventBuilder builder;
+        state.since = builder.instant() +
+                      std::chrono::milliseconds(QDateTime::currentMSecsSinceEpoch() - kStart);
+        m_status->apply(builder.add(state).take());
+    }
+
+private Q_SLOTS:
+    void init() {
+        m_banner.reset();
+        m_status = std::make_unique<SessionStatus>();
+        m_banner = std::make_unique<ConnectionBanner>(*m_status);
+        m_banner->resize(800, m_banner->height());
+        m_banner->show();
+    }
+
+    void showsConnectionState() {
+        QCOMPARE(modeLabel(), QStringLiteral("OFFLINE"));
+        QVERIFY(sendToggle().isHidden());
+        m_status->setStarting("scope", false);
+        QCOMPARE(modeLabel(), QStringLiteral("JOINING"));
+        QVERIFY(description().contains("scope"));
+        join();
+        QCOMPARE(modeLabel(), QStringLiteral("JOINING"));
+        becomeMember(4, 4);
+        QCOMPARE(modeLabel(), QStringLiteral("JOINED"));
+        m_status->setLeaving();
+        QCOMPARE(modeLabel(), QStringLiteral("LEAVING"));
+        m_status->setEnded({});
+        QCOMPARE(modeLabel(), QStringLiteral("ENDED"));
+        QVERIFY(sendToggle().isHidden());
+        QVERIFY(m_banner->accessibleName().contains("ENDED"));
+    }
+
+    void showsObserveModeAndResponses() {
+        m_status->setStarting({}, false, AccessMode::ObserveTcp);
+        QCOMPARE(modeLabel(), QStringLiteral("PEEK"));
+        QVERIFY(description().contains("announces nothing"));
+        QVERIFY(sendToggle().isHidden());
+        auto* answers = m_banner->findChild<QLabel*>("stripHealth");
+        QCOMPARE(answers->text(), QStringLiteral("no answer yet"));
+        EventBuilder builder;
+        m_status->apply(addPollRound(builder, {MemberViewBuilder("a").add("a")}).take());
+        QVERIFY2(answers->text().contains("answered"), qPrintable(answers->text()));
+        QVERIFY(sendToggle().isHidden());
+        StatusBuilder lost;
+        lost.connectionLost(builder.instant());
+        m_status->apply(builder.after(1000).add(events::StatusUpdated{lost}).take());
+        QVERIFY2(answers->text().startsWith("nobody answers since"), qPrintable(answers->text()));
+        m_status->setStarting({}, false, AccessMode::Observe);
+        QCOMPARE(modeLabel(), QStringLiteral("TAP"));
+    }
+
+    void describesTrafficWhileMeasuringLinks() {
+        m_status->setStarting({}, false, AccessMode::ObserveTcp);
+        const QString reads = description();
+        EventBuilder builder;
+        events::ConnectionState state;
+        state.measuredNodes = 6;
+        m_status->apply(builder.add(state).take());
+        QVERIFY2(description().contains("pings 6 member"), qPrintable(description()));
+        state.measuredNodes = 0;
+        m_status->apply(builder.add(state).take());
+        QCOMPARE(description(), reads);
+    }
+
+    void locksAndAllowsSending() {
+        m_status->setStarting("scope", false);
+        QVERIFY(!m_banner->isSendingAllowed());
+        QSignalSpy changed(m_banner.get(), &ConnectionBanner::sendingAllowedChanged);
+        const QString locked = sendToggle().text();
+        sendToggle().click();
+        QVERIFY(m_banner->isSendingAllowed());
+        QCOMPARE(changed.count(), 1);
+        QVERIFY(sendToggle().text() != locked);
+        QCOMPARE(sendToggle().accessibleName(), sendToggle().text());
+        m_banner->setSendingAllowed(false);
+        QCOMPARE(sendToggle().text(), locked);
+    }
+
+    void changesBackgroundWhenJoined() {
+        const QImage offline = grabImage(*m_banner);
+        join();
+        becomeMember(1, 1);
+        QVERIFY(grabImage(*m_banner).pixelColor(700, 3) != offline.pixelColor(700, 3));
+    }
+
+    void isReadableWhileJoining() {
+        m_banner->setStyleSheet(styleSheet(theme()));
+        m_banner->setCluster({}, /*production=*/true);
+        m_status->setStarting("scope", false);
+        events::ConnectionState state;
+        state.mode = AccessMode::Join;
+        state.kind = events::ConnectionState::Kind::Connecting;
+        EventBuilder builder;
+        m_status->apply(builder.add(state).take());
+        const QImage image = grabImage(*m_banner);
+        const auto& part = *m_banner->findChild<QWidget*>("stripProduction");
+        QVERIFY(part.isVisible());
+        const QColor background = image.pixelColor(part.x() - 3, image.height() / 2);
+        double best = 1;
+        for (int y = part.y() + 4; y < part.geometry().bottom() - 3; ++y) {
+            for (int x = part.x() + 4; x < part.geometry().right() - 3; ++x) {
+                best = qMax(best, contrast(image.pixelColor(x, y), background));
+            }
+        }
+        QVERIFY(best > 3.5);
+        QVERIFY2(!sendToggle().isVisible(), "nobody would hear it");
+    }
+
+    void growsToShowRefusalReason() {
+        m_banner->resize(1024, m_banner->height());
+        becomeMember(4, 4);
+        const int row = m_banner->height();
+        events::ConnectionState state;
+        state.mode = AccessMode::Join;
+        state.kind = events::ConnectionState::Kind::Refused;
+        state.text = swimscope::base::phrase(
+            "Members cannot ping this computer by UDP and would accuse us all the time, so we only "
+            "read. We join by ourselves once they can; joining once more joins all the same.");
+        EventBuilder builder;
+        m_status->apply(builder.add(state).take());
+        QTRY_VERIFY(m_banner->height() > row);
+        QVERIFY2(description().contains("all the same"), qPrintable(description()));
+        becomeMember(4, 4);
+        QTRY_COMPARE(m_banner->height(), row);
+    }
+
+    void showsProductionBadgeAndClusterColor() {
+        m_status->setStarting("scope", false);
+        auto* mark = m_banner->findChild<QLabel*>("stripProduction");
+        QVERIFY(mark->isHidden());
+        const QImage plain = grabImage(*m_banner);
+        m_banner->setCluster(clusterColors()[2], true);
+        QVERIFY(!mark->isHidden());
+        QVERIFY(grabImage(*m_banner).pixelColor(2, 15) != plain.pixelColor(2, 15));
+        QCOMPARE(findUnnamedWidgets(*m_banner).join('\n'), QString());
+    }
+
+    void showsHowManyPeersListLocalNode() {
+        m_banner->resize(1024, m_banner->height());
+        m_banner->setCluster({}, /*production=*/true);
+        EventBuilder builder;
+        m_status->apply(builder.started("laptop-7f3a").take());
+        becomeMember(3, 4);
+        const QString text = description().remove("<b>").remove("</b>");
+        QVERIFY2(text.startsWith("as laptop-7f3a since "), qPrintable(text));
+        QVERIFY2(text.endsWith("listed by 3 of 4: they probe you and see you go"),
+                 qPrintable(text));
+        // Where nobody could be read there is no number to tell.
+        becomeMember(0, 0);
+        QVERIFY2(!description().contains("listed"), qPrintable(description()));
+    }
+
+    void elidesLongNameBeforeText() {
+        const QString name =
+            "operator-laptop-of-the-night-shift-in-the-data-center-at-frankfurt-04";
+        m_banner->resize(1024, m_banner->height());
+        EventBuilder builder;
+        m_status->apply(builder.started(name.toStdString()).take());
+        becomeMember(4, 4);
+        QVERIFY2(description().endsWith("see you go"), qPrintable(description()));
+        QVERIFY2(description().contains("04</b>") && !description().contains(name),
+                 qPrintable(description()));
+        QVERIFY(m_banner->findChild<QLabel*>("stripClause")->toolTip().contains(name));
+        // Where not even that is enough no word is cut.
+        m_banner->resize(520, m_banner->height());
+        const QString last = description().chopped(1).section(' ', -1);
+        QVERIFY2(description().endsWith(QChar(0x2026)), qPrintable(description()));
+        const QString full = m_banner->findChild<QLabel*>("stripClause")->toolTip();
+        QVERIFY2(full.contains(last + ' ') || full.contains(last + '<'), qPrintable(last));
+    }
+
+    void escapesMarkupInName() {
+        m_status->setStarting("<img src=x>", false);
+        QVERIFY(!description().contains("<img"));
+    }
+
+    void hasAccessibleNames() {
+        m_status->setStarting("scope", false);
+        QCOMPARE(findUnnamedWidgets(*m_banner).join('\n'), QString());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(ConnectionBannerTest)
+#include "connection_banner_test.moc"

@@ -1,0 +1,106 @@
+#include "gui/pages/frame/headline_bar.h"
+
+#include <QPushButton>
+#include <QSignalSpy>
+
+#include "gui/models/status/findings_model.h"
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/status_builder.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+using diagnosis::Severity;
+
+class HeadlineBarTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<QWidget> m_page;
+    FindingsModel m_model;
+    EventBuilder m_builder;
+    HeadlineBar* m_bar = nullptr;
+
+    void applyStatus(const StatusBuilder& status) {
+        m_model.apply(m_builder.add(events::StatusUpdated{status}).take());
+    }
+
+private Q_SLOTS:
+    void init() {
+        m_model.clear();
+        m_page = std::make_unique<QWidget>();
+        m_bar = new HeadlineBar(m_model, m_page.get());
+        m_page->resize(700, 100);
+        m_bar->resize(700, m_bar->height());
+        m_page->show();
+    }
+
+    void isHiddenUntilStatusIsKnown() {
+        QVERIFY(m_bar->isHidden());
+        applyStatus(StatusBuilder().healthy());
+        QVERIFY(!m_bar->isHidden());
+        QCOMPARE(m_bar->accessibleName(),
+                 QStringLiteral("All is well: All members answer and agree"));
+    }
+
+    void severitiesDifferInGrayscale() {
+        const auto gray = [this] {
+            return grabImage(*m_bar).convertToFormat(QImage::Format_Grayscale8);
+        };
+        applyStatus(StatusBuilder().headline(Severity::Critical, base::phrase("it is so")));
+        const QImage critical = gray();
+        applyStatus(StatusBuilder().headline(Severity::Warning, base::phrase("it is so")));
+        const QImage warning = gray();
+        applyStatus(StatusBuilder().headline(Severity::Info, base::phrase("it is so")));
+        QVERIFY(critical != warning);
+        QVERIFY(warning != gray());
+    }
+
+    void offersToAcknowledgeTheDeadNodes() {
+        using Place = diagnosis::Headline::Page;
+        const auto& button = *m_bar->findChild<QPushButton*>("headlineAcknowledge");
+        const auto message = base::phrase("2 members are dead");
+        applyStatus(StatusBuilder()
+                        .recovered("g", {})
+                        .headline(Severity::Critical, message)
+                        .headlineTarget(Place::Nodes, {"g"}));
+        QVERIFY(!button.isVisible());
+        applyStatus(StatusBuilder()
+                        .reaped({"g", "h"})
+                        .headline(Severity::Critical, message)
+                        .headlineTarget(Place::Nodes, {"g", "h", "a"}));
+        QVERIFY(button.isVisible());
+        QVERIFY(m_bar->rect().contains(button.geometry()));
+        QSignalSpy pressed(m_bar, &QAbstractButton::clicked);
+        QSignalSpy requested(m_bar, &HeadlineBar::acknowledgeRequested);
+        QTest::mouseClick(m_bar->findChild<QPushButton*>("headlineAcknowledge"), Qt::LeftButton);
+        QCOMPARE(requested.at(0).at(0).toStringList(), (QStringList{"g", "h"}));
+        QCOMPARE(pressed.count(), 0);
+    }
+
+    void wrapsLongHeadline() {
+        applyStatus(StatusBuilder().headline(Severity::Critical, base::phrase("split in two")));
+        const int singleLine = m_bar->height();
+        std::string names = "db-1";
+        for (int i = 2; i < 60; ++i) {
+            names += ", db-" + std::to_string(i);
+        }
+        applyStatus(
+            StatusBuilder().headline(Severity::Critical, base::phrase("split in two: {0}", names)));
+        QVERIFY(m_bar->height() > singleLine);
+        QCOMPARE(m_bar->lines().size(), 2);
+        QVERIFY(m_bar->lines().last().endsWith(QStringLiteral("…")));
+        QVERIFY(m_bar->accessibleName().contains("db-59"));
+    }
+
+    void activatesFromKeyboard() {
+        applyStatus(StatusBuilder().healthy());
+        QSignalSpy pressed(m_bar, &QAbstractButton::clicked);
+        QTest::keyClick(m_bar, Qt::Key_Space);
+        QCOMPARE(pressed.count(), 1);
+    }
+};
+
+SWIMSCOPE_GUI_TEST(HeadlineBarTest)
+#include "headline_bar_test.moc"

@@ -1,0 +1,78 @@
+#include "gui/pages/frame/session_pages.h"
+
+#include <QPushButton>
+#include <QSignalSpy>
+
+#include "gui/models/connectivity/connectivity_model.h"
+#include "gui/models/logs/event_log_model.h"
+#include "gui/models/logs/message_log_model.h"
+#include "gui/models/member_views/member_views_model.h"
+#include "gui/models/nodes/node_table_model.h"
+#include "gui/models/status/findings_model.h"
+#include "gui/models/status/session_status.h"
+#include "gui/pages/connectivity/connectivity_page.h"
+#include "gui/pages/events/events_page.h"
+#include "gui/pages/findings/findings_page.h"
+#include "gui/pages/frame/side_bar.h"
+#include "gui/pages/member_views/member_views_page.h"
+#include "gui/pages/messages/messages_page.h"
+#include "gui/pages/nodes/nodes_page.h"
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+using swimscope::gui::test::findUnnamedWidgets;
+
+class SessionPagesTest : public QObject {
+    Q_OBJECT
+
+    NodeTableModel m_nodes;
+    MemberViewsModel m_memberViews;
+    ConnectivityModel m_links;
+    FindingsModel m_findings;
+    EventLogModel m_events;
+    MessageLogModel m_messages;
+    SessionStatus m_status;
+
+private Q_SLOTS:
+    void showsSelectedPage() {
+        SessionPages pages(
+            {m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages, m_status});
+        pages.show();
+        QVERIFY(pages.nodes().isVisible());
+        pages.setView(SideBar::Events);
+        QVERIFY(pages.events().isVisible());
+        QVERIFY(!pages.nodes().isVisible());
+        pages.setView(SideBar::MemberViews);
+        QVERIFY(pages.memberViews().isVisible());
+        pages.setView(SideBar::Connectivity);
+        QVERIFY(pages.connectivity().isVisible());
+        pages.setView(SideBar::Findings);
+        QVERIFY(pages.findings().isVisible());
+        pages.setView(SideBar::Messages);
+        QCOMPARE(pages.view(), int(SideBar::Messages));
+        QVERIFY(pages.messages().isVisible());
+    }
+
+    void offersTheConsoleWhileItIsClosed() {
+        SessionPages pages(
+            {m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages, m_status});
+        QSignalSpy requested(&pages, &SessionPages::consoleRequested);
+        pages.findChild<QPushButton*>("openConsole")->click();
+        QCOMPARE(requested.count(), 1);
+        auto* bar = pages.findChild<QWidget*>("consoleBar");
+        pages.setConsoleOpen(true);
+        QVERIFY(bar->isHidden());
+        pages.setConsoleOpen(false);
+        QVERIFY(!bar->isHidden());
+    }
+
+    void hasAccessibleNames() {
+        SessionPages pages(
+            {m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages, m_status});
+        QCOMPARE(findUnnamedWidgets(pages).join('\n'), QString());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(SessionPagesTest)
+#include "session_pages_test.moc"

@@ -1,0 +1,70 @@
+#include "gui/pages/frame/state_counts.h"
+
+#include "gui/models/nodes/node_table_model.h"
+#include "gui/widgets/style/theme.h"
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class StateCountsTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void summarizesCounts() {
+        NodeTableModel model;
+        StateCounts counts(model);
+        EventBuilder builder;
+        model.apply(builder.joined("a").joined("b").joined("c").joined("d").take());
+        model.apply(builder.suspected("b", "a").died("c").left("d").take());
+        QCOMPARE(counts.summaryText(), QStringLiteral("1 alive, 1 suspect, 1 dead, 1 left"));
+        QCOMPARE(counts.accessibleName(), counts.summaryText());
+        QCOMPARE(counts.toolTip(), counts.summaryText());
+    }
+
+    void showsRareStatesOnlyIfPresent() {
+        namespace poller = swimscope::poller;
+        NodeTableModel model;
+        StateCounts counts(model);
+        EventBuilder builder;
+        model.apply(addPollRound(builder, {MemberViewBuilder("a").add("a").add("x"),
+                                           MemberViewBuilder("b").add("a").add(
+                                               "x", poller::ReportedState::Dead)})
+                        .take());
+        QCOMPARE(counts.summaryText(),
+                 QStringLiteral("1 alive, 0 suspect, 0 dead, 0 left, 1 disputed"));
+    }
+
+    void graysOutWhenConnectionIsLost() {
+        NodeTableModel model;
+        StateCounts counts(model);
+        counts.resize(600, 28);
+        EventBuilder builder;
+        model.apply(addPollRound(builder, {MemberViewBuilder("a").add("a")}).take());
+        QVERIFY(countPixels(grabImage(counts), theme().aliveF) > 10);
+        auto lost = std::make_shared<diagnosis::ClusterStatus>(*builder.lastStatus);
+        lost->connectionLostSince = builder.instant();
+        model.apply(builder.add(events::StatusUpdated{lost}).take());
+        QCOMPARE(countPixels(grabImage(counts), theme().aliveF), 0);
+        QVERIFY2(counts.summaryText().contains("as of "), qPrintable(counts.summaryText()));
+    }
+
+    void omitsStateNamesWhenCompact() {
+        NodeTableModel model;
+        StateCounts counts(model);
+        const int wide = counts.sizeHint().width();
+        counts.setCompact(true);
+        QVERIFY(counts.sizeHint().width() < wide);
+        counts.resize(counts.sizeHint());
+        const QImage before = grabImage(counts);
+        EventBuilder builder;
+        model.apply(builder.joined("a").take());
+        QVERIFY(grabImage(counts) != before);
+    }
+};
+
+SWIMSCOPE_GUI_TEST(StateCountsTest)
+#include "state_counts_test.moc"

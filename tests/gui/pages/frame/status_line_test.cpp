@@ -1,0 +1,93 @@
+#include "gui/pages/frame/status_line.h"
+
+#include <QLabel>
+
+#include "gui/models/nodes/node_table_model.h"
+#include "gui/models/status/session_status.h"
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/status_builder.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class StatusLineTest : public QObject {
+    Q_OBJECT
+
+    SessionStatus m_status;
+    NodeTableModel m_nodes;
+    std::unique_ptr<StatusLine> m_line;
+
+    QLabel& label(const char* name) { return *m_line->findChild<QLabel*>(name); }
+    QString connectionTextFor(events::ConnectionState::Kind kind) {
+        events::ConnectionState state;
+        state.mode = AccessMode::Join;
+        state.kind = kind;
+        EventBuilder builder;
+        m_status.apply(builder.add(state).take());
+        return label("statusWho").text();
+    }
+
+private Q_SLOTS:
+    void initTestCase() { m_line = std::make_unique<StatusLine>(m_status, m_nodes); }
+
+    void isShortWhileOffline() {
+        QCOMPARE(label("statusWho").text(), QStringLiteral("Not connected"));
+        QVERIFY(label("statusFlow").isHidden());
+    }
+
+    void showsLocalNodeAndTraffic() {
+        m_status.setStarting("scope", false);
+        QVERIFY(label("statusWho").text().contains("scope"));
+        EventBuilder builder;
+        m_status.apply(builder.started("scope").take());
+        connectionTextFor(events::ConnectionState::Kind::Joined);
+        m_nodes.apply(builder.joined("a").joined("b").take());
+        QVERIFY(label("statusCount").text().startsWith("2"));
+        QVERIFY(!label("statusFlow").isHidden());
+        QVERIFY(label("statusCluster").text().contains("plain memberlist"));
+        QVERIFY(label("statusCluster").text().contains("not encrypted"));
+        QVERIFY(label("statusLost").text().contains("dropped 0"));
+        QCOMPARE(label("statusLost").accessibleName(), label("statusLost").text());
+    }
+
+    void showsMemberOnlyAfterJoin() {
+        using Kind = events::ConnectionState::Kind;
+        m_status.setStarting("scope", false);
+        EventBuilder builder;
+        m_status.apply(builder.started("scope").take());
+        const QString member = QStringLiteral("member scope at 127.0.0.1:7946");
+        QCOMPARE(label("statusWho").text(), QStringLiteral("joining as scope"));
+        QCOMPARE(connectionTextFor(Kind::Joined), member);
+        QCOMPARE(connectionTextFor(Kind::Alone), member);
+        QCOMPARE(connectionTextFor(Kind::Joining), QStringLiteral("joining as scope"));
+        QCOMPARE(connectionTextFor(Kind::Refused), QStringLiteral("not a member"));
+        // Whom nobody takes in reads the cluster, and is still no member.
+        m_status.apply(addPollRound(builder, {MemberViewBuilder("a").add("a")}).take());
+        QCOMPARE(label("statusWho").text(), QStringLiteral("not a member"));
+        QCOMPARE(connectionTextFor(Kind::Offline), QStringLiteral("no network"));
+    }
+
+    void showsConnectionLost() {
+        m_status.setStarting({}, false, AccessMode::ObserveTcp);
+        EventBuilder builder;
+        m_status.apply(addPollRound(builder, {MemberViewBuilder("a").add("a")}).take());
+        QVERIFY(label("statusWho").text().startsWith("reading from 1"));
+        StatusBuilder lost;
+        lost.connectionLost(builder.instant());
+        m_status.apply(builder.after(1000).add(events::StatusUpdated{lost}).take());
+        QCOMPARE(label("statusWho").text(), QStringLiteral("no member answers"));
+    }
+
+    void progressReplacesConnectionState() {
+        m_line->setProgress("Leaving the cluster, 3 s");
+        QCOMPARE(label("statusWho").text(), QStringLiteral("Leaving the cluster, 3 s"));
+        m_line->setProgress({});
+        QVERIFY(label("statusWho").text() != QStringLiteral("Leaving the cluster, 3 s"));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(StatusLineTest)
+#include "status_line_test.moc"

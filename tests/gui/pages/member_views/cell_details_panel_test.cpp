@@ -1,0 +1,54 @@
+#include "gui/pages/member_views/cell_details_panel.h"
+
+#include <QLabel>
+#include <QPushButton>
+
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class CellDetailsPanelTest : public QObject {
+    Q_OBJECT
+
+    static QString text(const CellDetailsPanel& panel, const char* name) {
+        return panel.findChild<QLabel*>(QLatin1String(name))->text();
+    }
+
+private Q_SLOTS:
+    void showsHintWithoutSelection() {
+        CellDetailsPanel panel;
+        panel.show();
+        QVERIFY(panel.findChild<QLabel*>("beliefHint")->isVisible());
+        QVERIFY(!panel.findChild<QPushButton*>("beliefShowNode")->isVisible());
+    }
+
+    void showsCellDetails() {
+        ViewCellDetails facts;
+        facts.observer = QStringLiteral("a");
+        facts.node = QStringLiteral("b");
+        facts.cell.listed = true;
+        facts.cell.state = poller::ReportedState::Suspect;
+        facts.cell.incarnation = 3;
+        facts.observers = 3;
+        facts.agreeing = 2;
+        facts.firstReporter = QStringLiteral("c");
+        facts.suspectedBy = QStringList{"c", "a"};
+        CellDetailsPanel panel;
+        panel.show();
+        panel.setFacts(facts, 1000);
+        QCOMPARE(text(panel, "beliefPair"), QStringLiteral("a about b"));
+        QCOMPARE(text(panel, "beliefWord"), QStringLiteral("suspect at incarnation 3"));
+        QVERIFY(text(panel, "beliefFirst").startsWith("c, by its table"));
+        QCOMPARE(text(panel, "beliefAccusers"), QStringLiteral("c, a"));
+        QCOMPARE(text(panel, "beliefAgree"), QStringLiteral("2 of 3"));
+        QVERIFY(!panel.findChild<QLabel*>("beliefItself")->isVisible());
+        panel.setFacts(std::nullopt, 1000);
+        QVERIFY(!panel.findChild<QLabel*>("beliefPair")->isVisible());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(CellDetailsPanelTest)
+#include "cell_details_panel_test.moc"

@@ -1,0 +1,120 @@
+#include "gui/pages/member_views/member_views_page.h"
+
+#include <QCheckBox>
+#include <QLabel>
+#include <QPushButton>
+#include <QSignalSpy>
+
+#include "gui/models/member_views/member_views_model.h"
+#include "gui/pages/member_views/member_views_matrix.h"
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class MemberViewsPageTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<MemberViewsModel> m_model;
+    std::unique_ptr<MemberViewsPage> m_view;
+    EventBuilder m_builder;
+
+    template <typename Widget>
+    Widget& find(const char* name) {
+        return *m_view->findChild<Widget*>(QLatin1String(name));
+    }
+    void applyViews(const std::vector<MemberViewBuilder>& tables) {
+        addPollRound(m_builder, tables);
+        poller::PollProgress progress;
+        progress.known = tables.size();
+        progress.answered = tables.size();
+        progress.done = true;
+        progress.elapsed = std::chrono::milliseconds(1900);
+        m_builder.add(poller::PollerEvent{progress});
+        m_model->apply(m_builder.take());
+        m_model->refresh();
+    }
+
+private Q_SLOTS:
+    void init() {
+        QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
+        m_model = std::make_unique<MemberViewsModel>();
+        m_view = std::make_unique<MemberViewsPage>(*m_model);
+        m_view->resize(1100, 600);
+        m_view->show();
+    }
+    void cleanup() { m_view.reset(); }
+
+    void explainsEmptyState() {
+        QVERIFY(find<QLabel>("beliefsEmpty").isVisible());
+        QVERIFY(!find<QPushButton>("emptySweep").isVisible());
+        m_view->setCanPoll(true);
+        QSignalSpy requested(m_view.get(), &MemberViewsPage::pollRequested);
+        find<QPushButton>("emptySweep").click();
+        find<QPushButton>("sweepAgain").click();
+        QCOMPARE(requested.count(), 2);
+    }
+
+    void showsPollSummary() {
+        applyViews(partitionedCluster());
+        QCOMPARE(find<QLabel>("sweepProgress").text(),
+                 QStringLiteral("5 of 5 answer, swept in 1.9 s"));
+        QVERIFY(m_view->matrix().isVisible());
+    }
+
+    void selectsCellHiddenByFilter() {
+        applyViews(partitionedCluster());
+        find<QCheckBox>("disagreementsOnly").setChecked(true);
+        m_view->selectCell("x", "c");
+        QCOMPARE(find<QLabel>("beliefPair").text(), QStringLiteral("c about x"));
+        QVERIFY(!find<QCheckBox>("disagreementsOnly").isChecked());
+        m_view->selectCell("d", "nobody");
+        QCOMPARE(find<QLabel>("beliefPair").text(), QStringLiteral("a about d"));
+    }
+
+    void describesSelectedCell() {
+        applyViews(partitionedCluster());
+        m_view->selectNode("d");
+        QCOMPARE(find<QLabel>("beliefPair").text(), QStringLiteral("a about d"));
+        QCOMPARE(find<QLabel>("beliefWord").text(), QStringLiteral("dead at incarnation 1"));
+        QCOMPARE(find<QLabel>("beliefItself").text(), QStringLiteral("alive at incarnation 1"));
+        QVERIFY(find<QLabel>("beliefMeaning").text().contains("refutes"));
+        QSignalSpy requested(m_view.get(), &MemberViewsPage::nodeRequested);
+        find<QPushButton>("beliefShowNode").click();
+        QCOMPARE(requested.at(0).at(0).toString(), QStringLiteral("d"));
+    }
+
+    void ticksSafelyWhileHidden() {
+        applyViews(partitionedCluster());
+        m_view->selectCell("x", "c");
+        m_view->hide();
+        m_model->clear();
+        m_view->tick(0);
+        m_view->show();
+        QVERIFY(find<QLabel>("beliefsEmpty").isVisible());
+        QVERIFY(m_view->selectedText().isEmpty());
+    }
+
+    void exportsSelectedAndVisibleRows() {
+        applyViews(partitionedCluster());
+        QVERIFY(m_view->rowContext().members.isEmpty());
+        m_view->selectNode("d");
+        QCOMPARE(m_view->rowContext().members, (QStringList{"d", "a"}));
+        QCOMPARE(m_view->plainRows(TablePage::Rows::Selected).count, 5);
+        QCOMPARE(m_view->plainRows(TablePage::Rows::Visible).count, 30);
+        find<QCheckBox>("disagreementsOnly").click();
+        QCOMPARE(m_view->plainRows(TablePage::Rows::Visible).count, 25);
+    }
+
+    void hasAccessibleNames() {
+        applyViews(partitionedCluster());
+        m_view->selectNode("d");
+        QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(MemberViewsPageTest)
+#include "member_views_page_test.moc"

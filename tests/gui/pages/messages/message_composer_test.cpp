@@ -1,0 +1,303 @@
+#include "gui/pages/messages/message_composer.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QRadioButton>
+#include <QSignalSpy>
+#include <QToolButton>
+
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+using swimscope::apps::Application;
+using swimscope::gui::test::findUnnamedWidgets;
+
+class MessageComposerTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<MessageComposer> m_composer;
+
+    QPlainTextEdit& editor() { return *m_composer->findChild<QPlainTextEdit*>("payloadText"); }
+    QPushButton& sendButton() { return *m_composer->findChild<QPushButton*>("sendButton"); }
+    QString text(const char* name) { return m_composer->findChild<QLabel*>(name)->text(); }
+    void clickSegment(const char* segment) {
+        m_composer->findChild<QToolButton*>(segment)->click();
+    }
+    void selectBroadcast() { m_composer->findChild<QRadioButton*>("toEveryone")->click(); }
+    static OutgoingMessage first(const QSignalSpy& sent) {
+        return sent.at(0).at(0).value<OutgoingMessage>();
+    }
+    QWidget& fields() { return *m_composer->findChild<QWidget*>("userEventFields"); }
+    QLineEdit& eventName() { return *m_composer->findChild<QLineEdit*>("eventName"); }
+    void useSerfLimits() {
+        MessageSizeLimits limits;
+        limits.broadcastIsUserEvent = true;
+        m_composer->setPayloadLimits(limits, limits);
+    }
+    void pressCtrlEnter() { QTest::keyClick(&editor(), Qt::Key_Return, Qt::ControlModifier); }
+
+private Q_SLOTS:
+    void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
+    void init() {
+        m_composer = std::make_unique<MessageComposer>();
+        m_composer->setNodes({"db-1", "web-1"});
+        m_composer->setAllowed(true, {});
+        m_composer->show();
+    }
+
+    void sendsByCtrlEnterInEveryField() {
+        QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+        useSerfLimits();
+        selectBroadcast();
+        editor().setPlainText("hello");
+        eventName().setText(" deploy ");
+        QTest::keyClick(&eventName(), Qt::Key_Return, Qt::ControlModifier);
+        QCOMPARE(sent.count(), 1);
+        QCOMPARE(first(sent).eventName, QStringLiteral("deploy"));
+    }
+
+    void sendsByCtrlEnter() {
+        QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+        editor().setPlainText("hello");
+        m_composer->setTarget("web-1");
+        pressCtrlEnter();
+        QCOMPARE(sent.count(), 1);
+        const auto message = first(sent);
+        QCOMPARE(message.node, QStringLiteral("web-1"));
+        QCOMPARE(message.payload, QByteArray("hello"));
+        QVERIFY(message.reliable);
+        QVERIFY(message.isText);
+        QVERIFY(!message.envelope);
+    }
+
+    void addsTheEnvelopeOnlyWhenChecked() {
+        m_composer->setPayloadLimits({100, 100, 100}, {60, 60, 60});
+        QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+        editor().setPlainText(QString(100, 'x'));
+        QCOMPARE(m_composer->validationError(), QString());
+        m_composer->findChild<QCheckBox*>("envelope")->click();
+        QVERIFY(!m_composer->validationError().isEmpty());
+        editor().setPlainText(QString(60, 'x'));
+        pressCtrlEnter();
+        QVERIFY(first(sent).envelope);
+    }
+
+    void preservesWhitespace() {
+        for (const QByteArray bytes : {" a\xc2\xa0z\n\t", "a\r\nz"}) {
+            QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+            m_composer->setContent(bytes);
+            pressCtrlEnter();
+            QCOMPARE(first(sent).payload, bytes);
+        }
+    }
+
+    void countsTheConsulEnvelopeAndRefusesEventsForNomad() {
+        useSerfLimits();
+        selectBroadcast();
+        eventName().setText("deploy");
+        editor().setPlainText(QString(440, 'x'));
+        QCOMPARE(m_composer->validationError(), QString());
+        m_composer->setNodes({"agent"}, {{"agent", Application::Consul}});
+        QVERIFY(text("eventHint").contains("Consul"));
+        QVERIFY(!m_composer->validationError().isEmpty());
+        editor().setPlainText("v1");
+        QCOMPARE(m_composer->validationError(), QString());
+        m_composer->setNodes({"agent"}, {{"agent", Application::Nomad}});
+        QVERIFY(m_composer->validationError().contains("ignore user events"));
+    }
+
+    void broadcastsByGossipOnly() {
+        QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+        editor().setPlainText("x");
+        selectBroadcast();
+        sendButton().click();
+        QCOMPARE(first(sent).node, QString());
+        QVERIFY(!first(sent).reliable);
+        QVERIFY2(text("howHint").contains("does not forward"), qPrintable(text("howHint")));
+        QVERIFY(!m_composer->findChild<QComboBox*>("targetNode")->isEnabled());
+    }
+
+    void validatesHex() {
+        clickSegment("format1");
+        editor().setPlainText("01 2a FF");
+        QCOMPARE(m_composer->validationError(), QString());
+        QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+        pressCtrlEnter();
+        QCOMPARE(first(sent).payload, QByteArray("\x01\x2a\xff"));
+        QVERIFY(!first(sent).isText);
+        editor().setPlainText("01 2");
+        QVERIFY(m_composer->validationError().contains("hexadecimal"));
+        QVERIFY(!sendButton().isEnabled());
+        pressCtrlEnter();
+        QCOMPARE(sent.count(), 1);
+    }
+
+    void parsesHexPairs() {
+        QCOMPARE(*parseHex("00fF"), QByteArray("\0\xff", 2));
+        QCOMPARE(*parseHex(""), QByteArray());
+        QVERIFY(!parseHex("0g"));
+        QVERIFY(!parseHex("0"));
+    }
+
+    void checksSizeAgainstPacketLimit() {
+        clickSegment("how1");
+        editor().setPlainText(QString(1300, 'x'));
+        QCOMPARE(m_composer->validationError(), QString());
+        editor().setPlainText(QString(1301, 'x'));
+        QVERIFY(!m_composer->validationError().isEmpty());
+        QVERIFY2(text("sizeMeter").contains("1,301 of 1,300 B"), qPrintable(text("sizeMeter")));
+        QCOMPARE(m_composer->findChild<QLabel*>("sizeMeter")->property("tone").toString(),
+                 QStringLiteral("error"));
+        clickSegment("how0");
+        QCOMPARE(m_composer->validationError(), QString());
+        QVERIFY(text("sizeMeter").contains("too long for best effort"));
+    }
+
+    void broadcastsUserEventInSerfCluster() {
+        useSerfLimits();
+        editor().setPlainText("v42");
+        selectBroadcast();
+        QVERIFY(!fields().isHidden());
+        QVERIFY(m_composer->findChild<QWidget*>("howRow")->isHidden());
+        QVERIFY2(m_composer->validationError().contains("name"),
+                 qPrintable(m_composer->validationError()));
+        eventName().setText("deploy");
+        QCOMPARE(m_composer->validationError(), QString());
+        m_composer->findChild<QCheckBox*>("coalesce")->click();
+        QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+        pressCtrlEnter();
+        QCOMPARE(sent.count(), 1);
+        const auto message = first(sent);
+        QCOMPARE(message.eventName, QStringLiteral("deploy"));
+        QCOMPARE(message.payload, QByteArray("v42"));
+        QVERIFY(message.coalesce);
+        editor().clear();
+        QCOMPARE(m_composer->validationError(), QString());
+    }
+
+    void userEventSizeIncludesName() {
+        useSerfLimits();
+        selectBroadcast();
+        eventName().setText("deploy");
+        editor().setPlainText(QString(512, 'x'));
+        QVERIFY2(text("sizeMeter").contains(" of 512 B"), qPrintable(text("sizeMeter")));
+        QVERIFY2(m_composer->validationError().contains("Serf"),
+                 qPrintable(m_composer->validationError()));
+        editor().setPlainText(QString(400, 'x'));
+        QCOMPARE(m_composer->validationError(), QString());
+        eventName().setText(QString(100, 'n'));
+        QVERIFY2(m_composer->validationError().contains("Serf"),
+                 qPrintable(m_composer->validationError()));
+    }
+
+    void suggestsUserEventForSerfAgent() {
+        useSerfLimits();
+        m_composer->setNodes({"agent", "ours"}, {{"agent", Application::Serf}});
+        editor().setPlainText("hello");
+        m_composer->setTarget("ours");
+        QCOMPARE(m_composer->validationError(), QString());
+        m_composer->setTarget("agent");
+        QVERIFY(!sendButton().isEnabled());
+        QVERIFY2(text("payloadVerdict").contains("user event"), qPrintable(text("payloadVerdict")));
+        auto* unlockButton = m_composer->findChild<QPushButton*>("unlockButton");
+        QVERIFY(!unlockButton->isHidden());
+        QSignalSpy unlocked(m_composer.get(), &MessageComposer::unlockRequested);
+        unlockButton->click();
+        QCOMPARE(unlocked.count(), 0);
+        QVERIFY(!fields().isHidden());
+        QVERIFY(unlockButton->isHidden());
+        QCOMPARE(editor().toPlainText(), QStringLiteral("hello"));
+    }
+
+    void restoresDeliveryModeAfterBroadcast() {
+        auto* reliable = m_composer->findChild<QAbstractButton*>("how0");
+        QVERIFY(reliable && reliable->isChecked());
+        m_composer->setTarget({});
+        QVERIFY(!reliable->isChecked());
+        m_composer->setTarget("db-1");
+        QVERIFY(reliable->isChecked());
+    }
+
+    void blocksMessagesThatWouldBeDiscarded() {
+        m_composer->setNodes({"alertmanager", "program"},
+                             {{"alertmanager", Application::Alertmanager}});
+        editor().setPlainText("hello");
+        m_composer->setTarget("program");
+        QCOMPARE(m_composer->validationError(), QString());
+        m_composer->setTarget("alertmanager");
+        QVERIFY2(m_composer->validationError().contains("Alertmanager discards"),
+                 qPrintable(m_composer->validationError()));
+        QVERIFY(m_composer->findChild<QPushButton*>("unlockButton")->isHidden());
+        m_composer->setTarget({});
+        QVERIFY(!m_composer->validationError().isEmpty());
+        m_composer->setNodes({"program"});
+        QCOMPARE(m_composer->validationError(), QString());
+    }
+
+    void explainsWhySendingIsDisabled() {
+        editor().setPlainText("x");
+        QVERIFY(sendButton().isEnabled());
+        m_composer->setAllowed(false, "Sending is locked.");
+        QVERIFY(!sendButton().isEnabled());
+        QCOMPARE(sendButton().toolTip(), QStringLiteral("Sending is locked."));
+        QCOMPARE(sendButton().accessibleDescription(), QStringLiteral("Sending is locked."));
+        QCOMPARE(text("payloadVerdict"), QStringLiteral("Sending is locked."));
+        auto* unlockButton = m_composer->findChild<QPushButton*>("unlockButton");
+        QVERIFY(unlockButton->isHidden());
+        m_composer->setAllowed(false, "Sending is locked.", "Connect…");
+        QVERIFY(!unlockButton->isHidden());
+        QCOMPARE(unlockButton->text(), QStringLiteral("Connect…"));
+        QSignalSpy requested(m_composer.get(), &MessageComposer::unlockRequested);
+        unlockButton->click();
+        QCOMPARE(requested.count(), 1);
+        m_composer->setAllowed(true, {});
+        QVERIFY(unlockButton->isHidden());
+        editor().clear();
+        QVERIFY(m_composer->validationError().contains("empty"));
+        m_composer->setNodes({});
+        QVERIFY(m_composer->validationError().contains("no other node"));
+    }
+
+    void showsNoErrorInObserveMode() {
+        const auto tone = [this](const char* label) {
+            return m_composer->findChild<QLabel*>(label)->property("tone").toString();
+        };
+        editor().setPlainText("hello");
+        selectBroadcast();
+        m_composer->setAllowed(false, "This session only reads.", "Join…");
+        m_composer->setPayloadLimits({0, 0, 0, false}, {0, 0, 0, false});
+        QCOMPARE(editor().toPlainText(), QStringLiteral("hello"));
+        QCOMPARE(text("sizeMeter"), QStringLiteral("5 B"));
+        QCOMPARE(text("payloadVerdict"), QStringLiteral("This session only reads."));
+        QCOMPARE(tone("sizeMeter"), QStringLiteral("secondary"));
+        QCOMPARE(tone("payloadVerdict"), QStringLiteral("secondary"));
+    }
+
+    void keepsRecipientWhenNodesChange() {
+        m_composer->setTarget("web-1");
+        m_composer->setNodes({"a", "db-1", "web-1"});
+        QCOMPARE(m_composer->findChild<QComboBox*>("targetNode")->currentText(),
+                 QStringLiteral("web-1"));
+        m_composer->setNodes({"a"});
+        QCOMPARE(m_composer->findChild<QComboBox*>("targetNode")->currentText(),
+                 QStringLiteral("a"));
+    }
+
+    void showsBinaryPayloadAsHex() {
+        m_composer->setContent(QByteArray("\x01\xff", 2));
+        QCOMPARE(editor().toPlainText(), QStringLiteral("01 ff"));
+        QVERIFY(m_composer->findChild<QToolButton*>("format1")->isChecked());
+        m_composer->setContent("plain");
+        QCOMPARE(editor().toPlainText(), QStringLiteral("plain"));
+    }
+
+    void hasAccessibleNames() { QCOMPARE(findUnnamedWidgets(*m_composer).join('\n'), QString()); }
+};
+
+SWIMSCOPE_GUI_TEST(MessageComposerTest)
+#include "message_composer_test.moc"

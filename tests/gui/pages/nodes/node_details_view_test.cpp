@@ -1,0 +1,262 @@
+#include "gui/pages/nodes/node_details_view.h"
+
+#include <QLabel>
+#include <QListView>
+#include <QPushButton>
+#include <QSignalSpy>
+
+#include "gui/models/nodes/node_table_model.h"
+#include "gui/pages/nodes/node_status_text.h"
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+namespace swim = swimscope::swim;
+
+class NodeDetailsViewTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<NodeTableModel> m_model;
+    std::unique_ptr<NodeDetailsView> m_view;
+    EventBuilder m_builder;
+
+    void applyEvents(EventBuilder& builder) { m_model->apply(builder.take()); }
+    QString text(const char* name) { return m_view->findChild<QLabel*>(name)->text(); }
+    QPushButton& button(const char* name) { return *m_view->findChild<QPushButton*>(name); }
+    QString bannerText() {
+        const auto* banner = m_view->findChild<QWidget*>("nodeBanner");
+        return banner->isHidden() ? QString() : text("nodeSentence");
+    }
+
+private Q_SLOTS:
+    void init() {
+        m_view.reset();
+        m_builder = EventBuilder();
+        m_model = std::make_unique<NodeTableModel>();
+        m_view = std::make_unique<NodeDetailsView>(*m_model);
+        m_view->resize(332, 700);
+        m_view->setVisible(true);
+        applyEvents(m_builder.started("us").joined("us").joined("web-1", 4, "hello"));
+    }
+
+    void showsHintWithoutNode() {
+        QVERIFY(!m_view->findChild<QLabel*>("nodeDetailsEmpty")->isHidden());
+        m_view->setNode("web-1");
+        QVERIFY(m_view->findChild<QLabel*>("nodeDetailsEmpty")->isHidden());
+        m_view->setNode("nobody");
+        QVERIFY(!m_view->findChild<QLabel*>("nodeDetailsEmpty")->isHidden());
+    }
+
+    void showsNoBannerForHealthyNode() {
+        m_view->setNode("web-1");
+        QCOMPARE(text("nodeName"), QStringLiteral("web-1"));
+        QVERIFY(text("nodeSummary").contains("incarnation 4"));
+        QVERIFY(text("nodeSummary").contains("10.0.0.1:7946"));
+        QCOMPARE(bannerText(), QString());
+        QCOMPARE(text("metaValue"), QStringLiteral("hello"));
+    }
+
+    void showsSuspecterAndDeadline() {
+        m_view->setNode("web-1");
+        applyEvents(m_builder.suspected("web-1", "db-7", 5000).after(2000));
+        m_view->tick(m_builder.now());
+        QVERIFY2(bannerText().contains("Suspect for 2.0 s"), qPrintable(bannerText()));
+        QVERIFY2(bannerText().contains("dead in 3.0 s"), qPrintable(bannerText()));
+        QVERIFY(bannerText().contains("db-7"));
+        QCOMPARE(text("accusersValue"), QStringLiteral("db-7 suspects it (by gossip)"));
+        QVERIFY(text("historyNumbers").contains("1"));
+    }
+
+    void listsUndecodedState() {
+        m_model->clear();
+        applyEvents(addPollRound(m_builder, {MemberViewBuilder("am-1").add("am-1")}));
+        m_view->setNode("am-1");
+        QVERIFY(m_view->findChild<QLabel*>("unreadTitle")->isHidden());
+        namespace diagnosis = swimscope::diagnosis;
+        auto status = std::make_shared<diagnosis::ClusterStatus>(*m_builder.lastStatus);
+        diagnosis::NodeEvaluation member = *status->members[0].evaluation();
+        member.undecodedParts = {{"nfl:2", 5400}, {"", 12}};
+        status->members.edit(0) = {status->members[0].identity(), member};
+        applyEvents(m_builder.add(swimscope::events::StatusUpdated{status}));
+        m_view->setNode("am-1");
+        QCOMPARE(text("unreadValue"), QStringLiteral("nfl:2, 5.4 kB\n12 B"));
+        QVERIFY(!m_view->findChild<QLabel*>("unreadTitle")->isHidden());
+    }
+
+    void showsRingMembership() {
+        m_model->clear();
+        applyEvents(addPollRound(m_builder, {MemberViewBuilder("loki-1").add("loki-1")}));
+        m_view->setNode("loki-1");
+        QVERIFY(text("metaTitle").contains("0 B"));
+        namespace diagnosis = swimscope::diagnosis;
+        auto status = std::make_shared<diagnosis::ClusterStatus>(*m_builder.lastStatus);
+        diagnosis::NodeEvaluation member = *status->members[0].evaluation();
+        member.ring = swimscope::apps::Tags{{"collectors/ring", "ACTIVE"}, {"zone", "z1"}};
+        status->members.edit(0) = {status->members[0].identity(), member};
+        applyEvents(m_builder.add(swimscope::events::StatusUpdated{status}));
+        m_view->setNode("loki-1");
+        QVERIFY2(text("metaValue").contains("collectors/ring <b>ACTIVE</b>"),
+                 qPrintable(text("metaValue")));
+        QVERIFY(!text("metaTitle").contains("0 B"));
+    }
+
+    void listsReportedStatesAndOpensCell() {
+        m_model->clear();
+        m_view->setNode("x");
+        QVERIFY(!m_view->findChild<QWidget*>("whoSays")->isVisible());
+        namespace poller = swimscope::poller;
+        applyEvents(addPollRound(
+            m_builder, {MemberViewBuilder("a").add("x"), MemberViewBuilder("b").add("x"),
+                        MemberViewBuilder("c").add("x", poller::ReportedState::Suspect)}));
+        m_view->tick(m_builder.now());
+        auto* list = m_view->findChild<QListView*>("whoSaysList");
+        QCOMPARE(list->model()->rowCount(), 3);
+        QCOMPARE(list->model()->index(0, 0).data().toString(), QStringLiteral("c"));
+        QVERIFY(text("accusersValue").contains("c suspects it (by its table)"));
+        // Nothing was measured, so there is nothing to show of round trips.
+        QVERIFY(m_view->findChild<QWidget*>("rttSection")->isHidden());
+        QSignalSpy requested(m_view.get(), &NodeDetailsView::memberViewRequested);
+        list->setCurrentIndex(list->model()->index(0, 0));
+        QTest::keyClick(list, Qt::Key_Return);
+        QCOMPARE(requested.takeFirst(), (QVariantList{QStringLiteral("x"), QStringLiteral("c")}));
+    }
+
+    void omitsAgreementForReapedNode() {
+        m_model->clear();
+        m_view->setNode("x");
+        applyEvents(addPollRound(m_builder, {MemberViewBuilder("a").add("a").add("x"),
+                                             MemberViewBuilder("b").add("b")}));
+        QVERIFY2(text("nodeSummary").contains("of 2 observers agree"),
+                 qPrintable(text("nodeSummary")));
+        m_builder.after(60000);
+        applyEvents(addPollRound(
+            m_builder, {MemberViewBuilder("a").add("a"), MemberViewBuilder("b").add("b")}));
+        QVERIFY2(text("nodeSummary").contains("no observer lists it any more"),
+                 qPrintable(text("nodeSummary")));
+    }
+
+    void namesNodesThatDeclaredDeath() {
+        namespace poller = swimscope::poller;
+        for (int i = 0; i < 7; ++i) {
+            applyEvents(addPollRound(m_builder, {MemberViewBuilder("o" + std::to_string(i))
+                                                     .add("x", poller::ReportedState::Dead)}));
+        }
+        m_view->setNode("x");
+        m_view->tick(m_builder.now());
+        QVERIFY2(bannerText().contains("Declared dead by o0, o1, o2, o3, o4 and 2 more"),
+                 qPrintable(bannerText()));
+    }
+
+    void showsWhenNodeWasReaped() {
+        namespace poller = swimscope::poller;
+        applyEvents(addPollRound(
+            m_builder, {MemberViewBuilder("a").add("a").add("x", poller::ReportedState::Dead)}));
+        applyEvents(addPollRound(m_builder.after(60000), {MemberViewBuilder("a").add("a")}));
+        const QString status = nodeStatusText(*m_model->record("x"), m_builder.now());
+        QVERIFY2(
+            status.contains("Dead since ") && status.contains("Forgotten by the cluster since "),
+            qPrintable(status));
+    }
+
+    void describesDisagreement() {
+        namespace poller = swimscope::poller;
+        applyEvents(addPollRound(m_builder,
+                                 {MemberViewBuilder("x").add("x"),
+                                  MemberViewBuilder("a").add("x", poller::ReportedState::Dead),
+                                  MemberViewBuilder("b").add("x", poller::ReportedState::Dead)}));
+        const QString status = nodeStatusText(*m_model->record("x"), m_builder.now());
+        QVERIFY2(status.contains("2 of 3 observers do not hold it alive"), qPrintable(status));
+    }
+
+    void describesCauseOfDeath() {
+        m_view->setNode("web-1");
+        applyEvents(m_builder.suspected("web-1", "db-7").died("web-1").after(4000));
+        m_view->tick(m_builder.now());
+        QVERIFY2(bannerText().contains("Dead for 4.0 s"), qPrintable(bannerText()));
+        QVERIFY(bannerText().contains("answered no probe"));
+    }
+
+    void distinguishesLeftFromDead() {
+        applyEvents(m_builder.left("web-1"));
+        const NodeRecord* record = m_model->record("web-1");
+        QVERIFY(nodeStatusText(*record, m_builder.now()).contains("goodbye"));
+    }
+
+    void escapesMarkupInNodeNames() {
+        applyEvents(m_builder.suspected("web-1", "<img src=x>"));
+        m_view->setNode("web-1");
+        QVERIFY2(!bannerText().contains("<img"), qPrintable(bannerText()));
+        applyEvents(m_builder.joined("<img src=y>"));
+        m_view->setNode("<img src=y>");
+        const QString tip = m_view->findChild<QLabel*>("nodeName")->toolTip();
+        QVERIFY2(!tip.isEmpty() && !tip.contains("<img"), qPrintable(tip));
+    }
+
+    void emitsTheRequests() {
+        m_view->setNode("web-1");
+        QSignalSpy pinged(m_view.get(), &NodeDetailsView::pingRequested);
+        QSignalSpy written(m_view.get(), &NodeDetailsView::messageRequested);
+        button("pingButton").click();
+        button("messageButton").click();
+        QCOMPARE(pinged.at(0).at(0).toString(), QStringLiteral("web-1"));
+        QCOMPARE(written.at(0).at(0).toString(), QStringLiteral("web-1"));
+    }
+
+    void killsAndRestartsDemoNodesOnly() {
+        m_view->setNode("web-1");
+        QVERIFY(button("killButton").isHidden());
+        QSignalSpy killed(m_view.get(), &NodeDetailsView::killRequested);
+        QSignalSpy restarted(m_view.get(), &NodeDetailsView::restartRequested);
+        applyEvents(m_builder.demoNode("web-1", true));
+        QVERIFY(!button("killButton").isHidden());
+        button("killButton").click();
+        QCOMPARE(killed.count(), 1);
+        applyEvents(m_builder.demoNode("web-1", false));
+        button("killButton").click();
+        QCOMPARE(restarted.count(), 1);
+        QCOMPARE(killed.count(), 1);
+    }
+
+    void explainsWhyPingIsDisabled() {
+        m_view->setUnavailableReasons(QStringLiteral("No pings here."), QString());
+        m_view->setNode("web-1");
+        QVERIFY(!button("pingButton").isEnabled());
+        QCOMPARE(button("pingButton").toolTip(), QStringLiteral("No pings here."));
+        QVERIFY(button("messageButton").isEnabled());
+    }
+
+    void sendsNothingWithoutASession() {
+        m_view->setUnavailableReasons(QString(), QStringLiteral("There is no session."));
+        m_view->setNode("web-1");
+        for (const char* name : {"pingButton", "messageButton"}) {
+            QVERIFY(!button(name).isEnabled());
+            QCOMPARE(button(name).toolTip(), QStringLiteral("There is no session."));
+        }
+    }
+
+    void disablesActionsForLocalNode() {
+        m_view->setNode("us");
+        QVERIFY(!button("pingButton").isEnabled());
+        QVERIFY(!button("messageButton").isEnabled());
+    }
+
+    void showsRoundTrips() {
+        m_view->setNode("web-1");
+        QVERIFY(text("rttNumbers").contains("no samples"));
+        applyEvents(m_builder.probeFailed("web-1"));
+        QVERIFY2(text("rttNumbers").contains("min –"), qPrintable(text("rttNumbers")));
+        applyEvents(m_builder.probeAcked("web-1", 2).probeAcked("web-1", 4));
+        QVERIFY2(text("rttNumbers").contains("min 2"), qPrintable(text("rttNumbers")));
+    }
+
+    void hasAccessibleNames() {
+        m_view->setNode("web-1");
+        QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(NodeDetailsViewTest)
+#include "node_details_view_test.moc"

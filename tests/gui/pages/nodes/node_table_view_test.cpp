@@ -1,0 +1,233 @@
+#include "gui/pages/nodes/node_table_view.h"
+
+#include <QApplication>
+#include <QHeaderView>
+#include <QMenu>
+#include <QScrollBar>
+#include <QSignalSpy>
+#include <QTimer>
+
+#include "engine/apps/tags.h"
+#include "gui/models/nodes/node_table_model.h"
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class NodeTableViewTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<NodeTableModel> m_model;
+    std::unique_ptr<NodeTableView> m_view;
+
+    void applyEvents(EventBuilder& builder) { m_model->apply(builder.take()); }
+    static std::string consulTags() {
+        const base::Bytes meta = swimscope::apps::encodeTagMap(
+            {{"role", "consul"}, {"dc", "dc1"}, {"build", "1.17.2:48f3e1e5"}, {"id", "a-b-c"}});
+        return {meta.begin(), meta.end()};
+    }
+    /// Opens the menu of columns, does `act` with it, closes it.
+    void withColumnMenu(const std::function<void(QMenu&)>& act) {
+        bool opened = false;
+        QTimer::singleShot(0, m_view.get(), [&] {
+            auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+            if (menu != nullptr) {
+                opened = true;
+                act(*menu);
+                menu->close();
+            }
+        });
+        m_view->showColumnMenu(QPoint(10, 10));
+        QVERIFY(opened);
+    }
+
+private Q_SLOTS:
+    void init() {
+        m_view.reset();
+        m_model = std::make_unique<NodeTableModel>();
+        m_view = std::make_unique<NodeTableView>();
+        m_view->setNodeModel(m_model.get());
+        EventBuilder builder;
+        applyEvents(builder.joined("a").joined("b").joined("c"));
+        m_view->resize(900, 300);
+        m_view->show();
+    }
+
+    void storesColumnsPerMode() {
+        using Model = NodeTableModel;
+        QVERIFY(m_view->isColumnHidden(Model::Agreement) && !m_view->isColumnHidden(Model::Rtt));
+        m_view->setMode(AccessMode::ObserveTcp);
+        QVERIFY(!m_view->isColumnHidden(Model::Agreement) && m_view->isColumnHidden(Model::Rtt));
+        QVERIFY(!m_view->isColumnHidden(Model::SuspectedBy));
+        QVERIFY(!m_view->isColumnHidden(Model::LastSeen));
+        m_view->setColumnHidden(Model::Agreement, true);
+        m_view->setMode(AccessMode::Observe);
+        QVERIFY(!m_view->isColumnHidden(Model::Agreement) && !m_view->isColumnHidden(Model::Rtt));
+        m_view->setMode(AccessMode::ObserveTcp);
+        QVERIFY(m_view->isColumnHidden(Model::Agreement));
+    }
+
+    void shrinksLastColumnBeforeScrolling() {
+        const int last = NodeTableModel::Tags;
+        const int otherWidth = m_view->horizontalHeader()->length() - m_view->columnWidth(last);
+        NodeTableView view;
+        view.setNodeModel(m_model.get());
+        view.setMode(AccessMode::Observe);
+        view.resize(otherWidth + 50, 300);
+        view.show();
+        view.setMode(AccessMode::Join);
+        QCOMPARE(view.columnWidth(last), 50);
+        QCOMPARE(view.horizontalScrollBar()->maximum(), 0);
+    }
+
+    void suspectedByColumnUsesSpareWidth() {
+        m_view->setMode(AccessMode::ObserveTcp);
+        const int narrow = m_view->columnWidth(NodeTableModel::SuspectedBy);
+        m_view->resize(1400, 300);
+        QVERIFY(m_view->columnWidth(NodeTableModel::SuspectedBy) > 2 * narrow);
+        QCOMPARE(m_view->horizontalScrollBar()->maximum(), 0);
+        m_view->resize(900, 300);
+        QCOMPARE(m_view->columnWidth(NodeTableModel::SuspectedBy), narrow);
+    }
+
+    void keepsUserColumnWidth() {
+        constexpr int kSuspectedBy = NodeTableModel::SuspectedBy;
+        m_view->setMode(AccessMode::ObserveTcp);
+        const QHeaderView& header = *m_view->horizontalHeader();
+        const auto edge = [&] {
+            const int right =
+                header.sectionViewportPosition(kSuspectedBy) + header.sectionSize(kSuspectedBy);
+            return header.viewport()->mapTo(m_view.get(), QPoint(right - 1, header.height() / 2));
+        };
+        // Through the window, as a hand does it.
+        QWindow* window = m_view->windowHandle();
+        const QPoint from = edge();
+        const int given = m_view->columnWidth(kSuspectedBy);
+        QTest::mousePress(window, Qt::LeftButton, {}, from);
+        QTest::mouseMove(window, from + QPoint(30, 0));
+        QTest::mouseMove(window, from + QPoint(60, 0));
+        QTest::mouseRelease(window, Qt::LeftButton, {}, from + QPoint(60, 0));
+        const int resized = m_view->columnWidth(kSuspectedBy);
+        QCOMPARE(resized, given + 60);
+        m_view->resize(1400, 300);
+        QCOMPARE(m_view->columnWidth(kSuspectedBy), resized);
+
+        NodeTableView next;
+        next.setNodeModel(m_model.get());
+        next.setColumnStates(m_view->columnStates());
+        next.setMode(AccessMode::ObserveTcp);
+        next.resize(1400, 300);
+        next.show();
+        QCOMPARE(next.columnWidth(kSuspectedBy), resized);
+        next.setColumnHidden(kSuspectedBy, true);
+        next.resize(1300, 300);
+        next.setColumnHidden(kSuspectedBy, false);
+        next.resize(1400, 300);
+        QCOMPARE(next.columnWidth(kSuspectedBy), resized);
+    }
+
+    void savesAndRestoresColumns() {
+        m_view->setMode(AccessMode::ObserveTcp);
+        m_view->setColumnHidden(NodeTableModel::Tags, true);
+        const QVariantMap states = m_view->columnStates();
+        NodeTableView other;
+        other.setNodeModel(m_model.get());
+        other.setColumnStates(states);
+        QVERIFY(!other.isColumnHidden(NodeTableModel::Tags));
+        other.setMode(AccessMode::ObserveTcp);
+        QVERIFY(other.isColumnHidden(NodeTableModel::Tags));
+    }
+
+    void showsConsulColumnsUnlessHidden() {
+        using Model = NodeTableModel;
+        const auto show = [&](const std::string& meta) {
+            EventBuilder builder;
+            m_model->clear();
+            applyEvents(
+                addPollRound(builder, {MemberViewBuilder("a").add(
+                                          "a", swimscope::poller::ReportedState::Alive, 1, meta)}));
+        };
+        show({});
+        QVERIFY(m_view->isColumnHidden(Model::Type) && !m_view->isColumnHidden(Model::Tags));
+        show(consulTags());
+        QVERIFY(!m_view->isColumnHidden(Model::Type) && !m_view->isColumnHidden(Model::Build));
+        QVERIFY(m_view->isColumnHidden(Model::Segment) && m_view->isColumnHidden(Model::Tags));
+        m_view->setColumnHidden(Model::Build, true);
+        show({});
+        QVERIFY(m_view->isColumnHidden(Model::Type) && !m_view->isColumnHidden(Model::Tags));
+        show(consulTags());
+        QVERIFY(!m_view->isColumnHidden(Model::Type) && m_view->isColumnHidden(Model::Build));
+    }
+
+    void clearsSelectionWhenRowIsRemoved() {
+        m_view->selectNode(QStringLiteral("b"));
+        QSignalSpy selected(m_view.get(), &NodeTableView::nodeSelected);
+        m_model->setFilter("name:a | name:c");
+        QCOMPARE(m_model->rowCount(), 2);
+        QVERIFY(m_view->selectionModel()->selectedRows().isEmpty());
+        QCOMPARE(selected.size(), 0);
+        m_model->setFilter("");
+        QCOMPARE(m_view->currentIndex().row(), m_model->rowOf(QStringLiteral("b")));
+    }
+
+    void togglesColumnsAndKeepsOne() {
+        withColumnMenu([](QMenu& menu) {
+            QCOMPARE(menu.actions().size(), qsizetype(NodeTableModel::ColumnCount));
+            menu.actions().at(NodeTableModel::Address)->trigger();
+        });
+        QVERIFY(m_view->isColumnHidden(NodeTableModel::Address));
+        withColumnMenu([](QMenu& menu) { menu.actions().at(NodeTableModel::Address)->trigger(); });
+        QVERIFY(!m_view->isColumnHidden(NodeTableModel::Address));
+        for (int column = 1; column < NodeTableModel::ColumnCount; ++column) {
+            m_view->setColumnHidden(column, true);
+        }
+        withColumnMenu([](QMenu& menu) {
+            QVERIFY(!menu.actions().at(0)->isEnabled());
+            QVERIFY(menu.actions().at(1)->isEnabled());
+        });
+    }
+
+    void selectionFollowsNode() {
+        QSignalSpy selected(m_view.get(), &NodeTableView::nodeSelected);
+        m_view->setCurrentIndex(m_model->index(m_model->rowOf("c"), 0));
+        QCOMPARE(selected.count(), 1);
+        QCOMPARE(m_view->selectedNode(), QStringLiteral("c"));
+        EventBuilder builder;
+        applyEvents(builder.suspected("c", "a"));
+        QCOMPARE(m_model->rowOf("c"), 0);
+        QCOMPARE(m_view->selectedNode(), QStringLiteral("c"));
+        QCOMPARE(m_view->selectionModel()->selectedRows().at(0).row(), 0);
+        QCOMPARE(selected.count(), 1);
+    }
+
+    void opensDetailsByEnter() {
+        QSignalSpy details(m_view.get(), &NodeTableView::detailsRequested);
+        m_view->selectNode("a");
+        QTest::keyClick(m_view.get(), Qt::Key_Return);
+        QCOMPARE(details.count(), 1);
+        QCOMPARE(details.at(0).at(0).toString(), QStringLiteral("a"));
+    }
+
+    void arrowKeysMoveSelection() {
+        m_view->selectNode("a");
+        QTest::keyClick(m_view.get(), Qt::Key_Down);
+        QCOMPARE(m_view->selectedNode(), QStringLiteral("b"));
+    }
+
+    void sortsByAClickedHeader() {
+        m_view->sortByColumn(NodeTableModel::Name, Qt::DescendingOrder);
+        QCOMPARE(m_model->rowOf("c"), 0);
+    }
+
+    void hasAccessibleNames() {
+        QVERIFY(!m_view->accessibleName().isEmpty());
+        QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(NodeTableViewTest)
+#include "node_table_view_test.moc"

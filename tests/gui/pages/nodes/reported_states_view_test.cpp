@@ -1,0 +1,82 @@
+#include "gui/pages/nodes/reported_states_view.h"
+
+#include <QLabel>
+#include <QListView>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QtTest>
+
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+namespace poller = swimscope::poller;
+
+class ReportedStatesViewTest : public QObject {
+    Q_OBJECT
+
+    static std::vector<ReportedStateRow> makeReports(int count) {
+        std::vector<ReportedStateRow> all;
+        for (int i = 0; i < count; ++i) {
+            ReportedStateRow report;
+            report.observer = QStringLiteral("db-%1").arg(i);
+            report.listed = true;
+            report.state = i == 0 ? poller::ReportedState::Suspect : poller::ReportedState::Alive;
+            report.dissents = i == 0;
+            report.incarnation = 14;
+            all.push_back(report);
+        }
+        return all;
+    }
+
+private Q_SLOTS:
+    void isHiddenWithoutReports() {
+        ReportedStatesView list;
+        list.setReports({}, 0);
+        QVERIFY(list.isHidden());
+        list.setReports(makeReports(3), 0);
+        QVERIFY(!list.isHidden());
+        QCOMPARE(list.findChild<QLabel*>("whoSaysCount")->text(),
+                 QStringLiteral("1 of 3 observer(s) differ from most"));
+    }
+
+    void limitsVisibleRows() {
+        ReportedStatesView list;
+        list.setReports(makeReports(4), 0);
+        const auto* view = list.findChild<QListView*>("whoSaysList");
+        const int four = view->height();
+        list.setReports(makeReports(200), 0);
+        QCOMPARE(view->height(), four * 2);
+        QCOMPARE(view->model()->rowCount(), 200);
+    }
+
+    void activatingRowSelectsObserver() {
+        ReportedStatesView list;
+        list.resize(300, 260);
+        list.setVisible(true);
+        list.setReports(makeReports(3), 0);
+        QSignalSpy selected(&list, &ReportedStatesView::observerSelected);
+        auto* view = list.findChild<QListView*>("whoSaysList");
+        const QRect second = view->visualRect(view->model()->index(1, 0));
+        QTest::mouseClick(view->viewport(), Qt::LeftButton, {}, second.center());
+        QCOMPARE(selected.takeFirst().at(0).toString(), QStringLiteral("db-1"));
+        view->setCurrentIndex(view->model()->index(2, 0));
+        QTest::keyClick(view, Qt::Key_Return);
+        QCOMPARE(selected.takeFirst().at(0).toString(), QStringLiteral("db-2"));
+        list.findChild<QPushButton*>("whoSaysAll")->click();
+        QCOMPARE(selected.takeFirst().at(0).toString(), QString());
+    }
+
+    void paintsItsRows() {
+        ReportedStatesView list;
+        list.resize(300, 260);
+        std::vector<ReportedStateRow> some = makeReports(3);
+        some[1].listed = false;
+        some[2].metadataDiffers = true;
+        list.setReports(some, 5000);
+        QVERIFY(!list.grab().isNull());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(ReportedStatesViewTest)
+#include "reported_states_view_test.moc"

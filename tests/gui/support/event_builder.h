@@ -1,0 +1,156 @@
+#pragma once
+
+#include <QAbstractItemModel>
+#include <QStringList>
+#include <chrono>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "engine/events/event_record.h"
+
+namespace swimscope::gui::test {
+
+/// 2026-01-02 03:04:05 UTC, so that no test depends on the present.
+constexpr qint64 kStart = 1767323045000;
+
+inline swim::Member member(const std::string& name, swim::State state = swim::State::Alive,
+                           std::uint32_t incarnation = 1, const std::string& meta = {}) {
+    swim::Member row;
+    row.identity = swim::Identity::create(
+        {name, {base::IpAddress::v4(10, 0, 0, 1), 7946}, base::asBytes(meta)});
+    row.state = state;
+    row.incarnation = incarnation;
+    return row;
+}
+
+/// Reports in order, told as a story: story.joined("web-1").after(500).suspected("web-1", "db-1").
+class EventBuilder {
+public:
+    EventBuilder& after(qint64 milliseconds) {
+        m_now += milliseconds;
+        return *this;
+    }
+    EventBuilder& seenBy(events::ObserverId observer) {
+        m_observer = observer;
+        return *this;
+    }
+
+    EventBuilder& started(const std::string& name) {
+        events::SessionStarted event;
+        event.name = name;
+        event.address = {base::IpAddress::v4(127, 0, 0, 1), 7946};
+        event.app = "plain";
+        return add(std::move(event));
+    }
+    EventBuilder& joined(const std::string& name, std::uint32_t incarnation = 1,
+                         const std::string& meta = {}) {
+        return addSwimEvent(swim::Joined{member(name, swim::State::Alive, incarnation, meta)});
+    }
+    EventBuilder& joined(const swim::Member& row) { return addSwimEvent(swim::Joined{row}); }
+    EventBuilder& suspected(const std::string& name, const std::string& from,
+                            qint64 deathIn = 5000) {
+        return addSwimEvent(swim::Suspected{member(name, swim::State::Suspect), from,
+                                            instant() + std::chrono::milliseconds(deathIn)});
+    }
+    EventBuilder& confirmed(const std::string& name, const std::string& from,
+                            qint64 deathIn = 2000) {
+        return addSwimEvent(
+            swim::SuspicionConfirmed{member(name, swim::State::Suspect), from, 1,
+                                     instant() + std::chrono::milliseconds(deathIn)});
+    }
+    EventBuilder& refuted(const std::string& name, std::uint32_t incarnation = 2) {
+        return addSwimEvent(swim::Refuted{member(name, swim::State::Alive, incarnation)});
+    }
+    EventBuilder& died(const std::string& name, const std::string& from = "db-1") {
+        return addSwimEvent(swim::Died{member(name, swim::State::Dead), from});
+    }
+    EventBuilder& left(const std::string& name) {
+        return addSwimEvent(swim::Left{member(name, swim::State::Left)});
+    }
+    EventBuilder& updated(const std::string& name, const std::string& meta) {
+        return addSwimEvent(swim::Updated{member(name, swim::State::Alive, 2, meta), {}});
+    }
+    EventBuilder& reaped(const std::string& name) { return addSwimEvent(swim::Reaped{name}); }
+    EventBuilder& probeAcked(const std::string& node, double rttMs) {
+        const std::chrono::duration<double, std::milli> rtt(rttMs);
+        return addSwimEvent(swim::ProbeAnswered{
+            node, swim::ProbeKind::Direct, std::chrono::duration_cast<base::Duration>(rtt), {}});
+    }
+    EventBuilder& probeFailed(const std::string& node) {
+        return addSwimEvent(swim::ProbeFailed{node, 0, 0});
+    }
+    EventBuilder& commandResult(swim::CommandId id, bool ok, const std::string& text,
+                                bool final = true) {
+        return addSwimEvent(
+            swim::CommandResult{id, final, ok, swimscope::base::verbatim(text), std::nullopt});
+    }
+    EventBuilder& memberListing(std::vector<swim::Member> members, bool resync = true) {
+        return add(events::MemberListing{std::move(members), 0, resync});
+    }
+    EventBuilder& demoNode(const std::string& name, bool running) {
+        return add(events::DemoNode{name, {base::IpAddress::v4(127, 0, 0, 1), 7001}, running});
+    }
+    EventBuilder& notice(events::SessionNotice::Severity severity, const std::string& text) {
+        return add(events::SessionNotice{severity, swimscope::base::verbatim(text)});
+    }
+    EventBuilder& status(const std::string& node, const std::string& statusText) {
+        return addAppEvent(apps::StatusChanged{node, statusText});
+    }
+    EventBuilder& message(const std::string& sender, const std::string& text,
+                          swim::Via via = swim::Via::Stream) {
+        apps::AppMessage event;
+        event.from = {base::IpAddress::v4(10, 0, 0, 7), 7946};
+        event.via = via;
+        event.hasEnvelope = !sender.empty();
+        event.sender = sender;
+        event.bytes = base::toBytes(std::string_view(text));
+        return addAppEvent(std::move(event));
+    }
+    EventBuilder& userEvent(const std::string& name, const std::string& payload) {
+        return addAppEvent(
+            apps::UserEvent{name, base::toBytes(std::string_view(payload)), 1, false});
+    }
+
+    EventBuilder& addSwimEvent(swim::Event event) { return add(std::move(event)); }
+    EventBuilder& addAppEvent(apps::AppEvent event) { return add(std::move(event)); }
+    EventBuilder& add(events::SessionEvent event) {
+        events::EventRecord record;
+        record.observer = m_observer;
+        record.instant = instant();
+        record.wallTime =
+            std::chrono::system_clock::time_point(std::chrono::milliseconds(kStart + m_now));
+        record.event = std::move(event);
+        m_records.push_back(std::move(record));
+        return *this;
+    }
+
+    base::Instant instant() const { return base::Instant(std::chrono::milliseconds(m_now)); }
+    qint64 now() const { return kStart + m_now; }
+    /// What was concluded from the tables of member_view_builder.h so far.
+    diagnosis::ClusterStatusRef lastStatus = std::make_shared<const diagnosis::ClusterStatus>();
+
+    /// The reports so far; the story goes on afterwards.
+    std::vector<events::EventRecord> take() { return std::exchange(m_records, {}); }
+
+private:
+    std::vector<events::EventRecord> m_records;
+    qint64 m_now = 0;
+    events::ObserverId m_observer = 0;
+};
+
+/// The displayed cells of the given columns, one line per row: "web-1 alive".
+inline QStringList rows(const QAbstractItemModel& model, const QVector<int>& columns) {
+    QStringList lines;
+    for (int row = 0; row < model.rowCount(); ++row) {
+        QStringList cells;
+        for (const int column : columns) {
+            cells.append(model.index(row, column).data().toString());
+        }
+        lines.append(cells.join(QLatin1Char(' ')));
+    }
+    return lines;
+}
+
+}  // namespace swimscope::gui::test

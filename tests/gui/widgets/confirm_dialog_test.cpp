@@ -1,0 +1,50 @@
+#include "gui/widgets/confirm_dialog.h"
+
+#include <QLineEdit>
+#include <QPushButton>
+
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+using swimscope::gui::test::findUnnamedWidgets;
+
+class ConfirmDialogTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void enterCancelsByDefault() {
+        ConfirmDialog dialog({"Delete", "Delete it?", "For ever.", "Delete", {}});
+        dialog.show();
+        QTest::keyClick(&dialog, Qt::Key_Return);
+        QCOMPARE(dialog.result(), int(QDialog::Rejected));
+        dialog.show();
+        dialog.findChild<QPushButton*>("confirmDo")->click();
+        QCOMPARE(dialog.result(), int(QDialog::Accepted));
+        QCOMPARE(findUnnamedWidgets(dialog).join('\n'), QString());
+    }
+
+    void enterPressesTheFocusedButton() {
+        ConfirmDialog dialog({"Delete", "Delete it?", "For ever.", "Delete", {}});
+        dialog.show();
+        QTest::keyClick(dialog.findChild<QPushButton*>("confirmDo"), Qt::Key_Return);
+        QCOMPARE(dialog.result(), int(QDialog::Accepted));
+    }
+
+    void requiresTypedName() {
+        ConfirmDialog dialog({"Send", "Send it?", {}, "Send", "prod-eu"});
+        auto* button = dialog.findChild<QPushButton*>("confirmDo");
+        QVERIFY(!button->isEnabled());
+        QVERIFY(button->toolTip().contains("prod-eu"));
+        dialog.findChild<QLineEdit*>("confirmTyped")->setText("prod");
+        QVERIFY(!button->isEnabled());
+        QVERIFY(!button->isDefault());
+        dialog.findChild<QLineEdit*>("confirmTyped")->setText("prod-eu");
+        QVERIFY(button->isEnabled());
+        QVERIFY(button->isDefault());
+        QCOMPARE(findUnnamedWidgets(dialog).join('\n'), QString());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(ConfirmDialogTest)
+#include "confirm_dialog_test.moc"

@@ -1,0 +1,81 @@
+#include "gui/widgets/file_dialogs.h"
+
+#include <QFileDialog>
+#include <QSettings>
+#include <QTemporaryDir>
+#include <QTimer>
+#include <QtTest>
+
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+
+class FileDialogsTest : public QObject {
+    Q_OBJECT
+
+    QTemporaryDir m_directory;
+    QWidget m_window;
+
+    /// Asks for a file to write; `answer` is given the dialog, and has to end it.
+    QString runSaveDialog(const std::function<void(QFileDialog&)>& answer) {
+        QTimer::singleShot(0, this, [answer] {
+            answer(*qobject_cast<QFileDialog*>(QApplication::activeModalWidget()));
+        });
+        return chooseFileToSave(m_window, "Export", "rows.csv", {"Tables (*.csv)"});
+    }
+    /// Where the dialog opens.
+    QString folder() {
+        QString found;
+        runSaveDialog([&found](QFileDialog& dialog) {
+            found = dialog.directory().absolutePath();
+            dialog.reject();
+        });
+        return found;
+    }
+    /// Exports once into `folder`.
+    QString saveIn(const QString& folder) {
+        return runSaveDialog([&folder](QFileDialog& dialog) {
+            dialog.setDirectory(folder);
+            dialog.selectFile("rows.csv");
+            static_cast<QDialog&>(dialog).accept();
+        });
+    }
+
+private Q_SLOTS:
+    void initTestCase() {
+        QCoreApplication::setAttribute(Qt::AA_DontUseNativeDialogs);
+        QCoreApplication::setOrganizationName("swimscope");
+        QCoreApplication::setApplicationName("swimscope");
+        QSettings::setDefaultFormat(QSettings::IniFormat);
+        QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_directory.path());
+    }
+    void init() { QSettings().clear(); }
+
+    void opensInLastUsedFolder() {
+        const QString before = folder();
+        QVERIFY(before != m_directory.path());
+        QCOMPARE(saveIn(m_directory.path()), m_directory.filePath("rows.csv"));
+        QCOMPARE(folder(), m_directory.path());
+    }
+
+    /// What the system shows of itself there can be read without an end, and the dialog looks into
+    /// every file.
+    void ignoresPseudoFileSystemFolder() {
+        const QString before = folder();
+        for (const char* path : {"/proc", "/proc/self", "/sys"}) {
+            // As an earlier window kept it: the dialog must not even be led there.
+            QSettings().setValue("files/folder", QString(path));
+            QCOMPARE(folder(), before);
+        }
+    }
+
+    void ignoresDeletedFolder() {
+        QTemporaryDir removed;
+        saveIn(removed.path());
+        removed.remove();
+        QVERIFY(folder() != removed.path());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(FileDialogsTest)
+#include "file_dialogs_test.moc"

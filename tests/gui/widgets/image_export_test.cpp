@@ -1,0 +1,48 @@
+#include "gui/widgets/image_export.h"
+
+#include <QFile>
+#include <QImage>
+#include <QLabel>
+#include <QSvgRenderer>
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include "tests/gui/support/test_program.h"
+
+namespace {
+
+using swimscope::gui::exportImage;
+
+class ImageExportTest : public QObject {
+    Q_OBJECT
+
+    QTemporaryDir m_directory;
+
+private Q_SLOTS:
+    void writesPngAndSvg() {
+        QLabel label(QStringLiteral("n-07 suspect"));
+        label.resize(200, 80);
+        const QString png = m_directory.filePath("a.png");
+        QCOMPARE(exportImage(label, png), QString());
+        QCOMPARE(QImage(png).size(), QSize(400, 160));
+        const QString svg = m_directory.filePath("a.SVG");
+        QCOMPARE(exportImage(label, svg), QString());
+        const QSvgRenderer read(svg);
+        QVERIFY(read.isValid());
+        QCOMPARE(read.viewBox(), QRect(0, 0, 200, 80));
+    }
+
+    void reportsErrors() {
+        QLabel label;
+        label.resize(20, 20);
+        QVERIFY(exportImage(label, m_directory.filePath("a.txt")).contains(".svg"));
+        const QString nowhere = m_directory.filePath("absent/a.png");
+        QVERIFY(exportImage(label, nowhere).contains(nowhere));
+        QVERIFY(!QFile::exists(nowhere));
+    }
+};
+
+}  // namespace
+
+SWIMSCOPE_GUI_TEST(ImageExportTest)
+#include "image_export_test.moc"

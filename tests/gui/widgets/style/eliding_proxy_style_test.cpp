@@ -1,0 +1,73 @@
+#include "gui/widgets/style/eliding_proxy_style.h"
+
+#include <QHeaderView>
+#include <QLabel>
+#include <QPushButton>
+#include <QTableWidget>
+
+#include "gui/widgets/style/style_sheet.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/truncated_text.h"
+
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class ElidingProxyStyleTest : public QObject {
+    Q_OBJECT
+
+    const QString m_text = QStringLiteral("what all the others say of it");
+
+    template <typename Widget>
+    void verifyElidedWithTooltip() {
+        Widget widget;
+        widget.setText(m_text);
+        widget.setFixedWidth(100);
+        widget.show();
+        const QString elided = paintedTexts(widget).value(0).text;
+        QVERIFY2(elided.endsWith(QChar(0x2026)), qPrintable(elided));
+        QCOMPARE(tooltipAt(widget, widget.rect().center()), m_text);
+        widget.setToolTip(QStringLiteral("said just now"));
+        QVERIFY(tooltipAt(widget, widget.rect().center()).contains(m_text));
+        widget.setToolTip({});
+        widget.setFixedWidth(600);
+        QCOMPARE(paintedTexts(widget).value(0).text, m_text);
+        QCOMPARE(tooltipAt(widget, widget.rect().center()), QString());
+    }
+
+private Q_SLOTS:
+    void initTestCase() { ElidingProxyStyle::install(QStringLiteral("Fusion")); }
+
+    void elidesLabel() { verifyElidedWithTooltip<QLabel>(); }
+    void elidesButton() { verifyElidedWithTooltip<QPushButton>(); }
+
+    void namesKeepBothEnds() {
+        const QString name = QStringLiteral("eu-central-payments-and-orders-0123");
+        QLabel label(name);
+        label.setFixedWidth(120);
+        label.show();
+        QTableWidget table(1, 1);
+        table.setStyleSheet(styleSheet(Theme::light()));
+        table.setItem(0, 0, new QTableWidgetItem(name));
+        table.setColumnWidth(0, 120);
+        table.show();
+        for (QWidget* widget : QList<QWidget*>{&label, table.viewport()}) {
+            const QString elided = paintedTexts(*widget).value(0).text;
+            QVERIFY2(elided.startsWith("eu") && elided.endsWith("23"), qPrintable(elided));
+        }
+    }
+
+    void tooltipsShowFullCellAndHeaderText() {
+        QTableWidget table(1, 1);
+        table.setItem(0, 0, new QTableWidgetItem(m_text));
+        table.setHorizontalHeaderLabels({m_text});
+        table.setColumnWidth(0, 60);
+        table.show();
+        const QPoint inside(20, 8);
+        QCOMPARE(tooltipAt(*table.viewport(), inside), m_text);
+        QCOMPARE(tooltipAt(*table.horizontalHeader()->viewport(), inside), m_text);
+        QCOMPARE(findTruncatedText(table), QStringList());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(ElidingProxyStyleTest)
+#include "eliding_proxy_style_test.moc"

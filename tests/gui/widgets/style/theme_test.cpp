@@ -1,0 +1,122 @@
+#include "gui/widgets/style/theme.h"
+
+#include <QApplication>
+#include <QSignalSpy>
+
+#include "tests/gui/support/images.h"
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+using swimscope::gui::test::contrast;
+
+/// What ordinary text needs to be read by tired eyes.
+constexpr double kMinContrast = 4.5;
+
+class ThemeTest : public QObject {
+    Q_OBJECT
+
+    static void verifyContrast(const Theme& theme, const char* foreground, QColor Theme::*text,
+                               const char* background, QColor Theme::*on) {
+        const double ratio = contrast(theme.*text, theme.*on);
+        QVERIFY2(ratio >= kMinContrast,
+                 qPrintable(
+                     QString("%1 on %2 has %3").arg(foreground, background).arg(ratio, 0, 'f', 2)));
+    }
+
+private Q_SLOTS:
+    void cleanup() { ThemeNotifier::instance().apply(ThemeChoice::Light); }
+
+    void keepsTextReadable_data() {
+        QTest::addColumn<bool>("dark");
+        QTest::newRow("light") << false;
+        QTest::newRow("dark") << true;
+    }
+    void keepsTextReadable() {
+        QFETCH(bool, dark);
+        const Theme& t = dark ? Theme::dark() : Theme::light();
+        QCOMPARE(t.isDark, dark);
+        for (const auto background :
+             {&Theme::window, &Theme::surface, &Theme::sunken, &Theme::raised}) {
+            verifyContrast(t, "text", &Theme::text, "a ground", background);
+            verifyContrast(t, "text2", &Theme::text2, "a ground", background);
+        }
+        verifyContrast(t, "text3", &Theme::text3, "surface", &Theme::surface);
+        verifyContrast(t, "text3", &Theme::text3, "window", &Theme::window);
+        verifyContrast(t, "text", &Theme::text, "sel", &Theme::sel);
+        verifyContrast(t, "text2", &Theme::text2, "sel", &Theme::sel);
+        verifyContrast(t, "selText", &Theme::selText, "sel", &Theme::sel);
+        verifyContrast(t, "text", &Theme::text, "selIdle", &Theme::selIdle);
+        verifyContrast(t, "onAccent", &Theme::onAccent, "accent", &Theme::accent);
+        verifyContrast(t, "link", &Theme::link, "surface", &Theme::surface);
+        verifyContrast(t, "error", &Theme::error, "surface", &Theme::surface);
+        verifyContrast(t, "tooltipText", &Theme::tooltipText, "tooltip", &Theme::tooltip);
+        verifyContrast(t, "joinT", &Theme::joinT, "joinB", &Theme::joinB);
+        verifyContrast(t, "repT", &Theme::repT, "repB", &Theme::repB);
+    }
+
+    void keepsStateLabelsReadable_data() { keepsTextReadable_data(); }
+    void keepsStateLabelsReadable() {
+        QFETCH(bool, dark);
+        const Theme& t = dark ? Theme::dark() : Theme::light();
+        for (const auto background : {&Theme::surface, &Theme::sel}) {
+            verifyContrast(t, "aliveT", &Theme::aliveT, "surface or sel", background);
+            verifyContrast(t, "suspT", &Theme::suspT, "surface or sel", background);
+            verifyContrast(t, "deadT", &Theme::deadT, "surface or sel", background);
+            verifyContrast(t, "leftT", &Theme::leftT, "surface or sel", background);
+        }
+        verifyContrast(t, "suspT", &Theme::suspT, "suspB", &Theme::suspB);
+        verifyContrast(t, "deadT", &Theme::deadT, "deadB", &Theme::deadB);
+        verifyContrast(t, "leftT", &Theme::leftT, "leftB", &Theme::leftB);
+    }
+
+    void tokensAreUniqueAndValid() {
+        QStringList names;
+        for (const Theme::Token& token : Theme::tokens()) {
+            const QString name = QString::fromLatin1(token.name);
+            QVERIFY2(!names.contains(name), token.name);
+            names << name;
+            QVERIFY2((Theme::light().*token.color).isValid(), token.name);
+            QVERIFY2((Theme::dark().*token.color).isValid(), token.name);
+        }
+        QVERIFY(names.contains("text"));
+        QVERIFY(names.contains("suspB"));
+        for (const QColor& heat : Theme::dark().heat) {
+            QVERIFY(heat.isValid());
+        }
+    }
+
+    void appliesPaletteAndStyleSheet() {
+        QSignalSpy changed(&ThemeNotifier::instance(), &ThemeNotifier::changed);
+        ThemeNotifier::instance().apply(ThemeChoice::Dark);
+        QCOMPARE(changed.count(), 1);
+        QVERIFY(theme().isDark);
+        QCOMPARE(QApplication::palette().color(QPalette::Window), Theme::dark().window);
+        QVERIFY(qApp->styleSheet().contains(Theme::dark().focus.name()));
+        ThemeNotifier::instance().apply(ThemeChoice::Light);
+        QVERIFY(!theme().isDark);
+        QCOMPARE(QApplication::palette().color(QPalette::Base), Theme::light().surface);
+        QCOMPARE(QApplication::palette().color(QPalette::Disabled, QPalette::Text),
+                 Theme::light().disabled);
+    }
+
+    void togglesHighContrast() {
+        ThemeNotifier::instance().apply(ThemeChoice::Light);
+        ThemeNotifier::instance().setHighContrast(true);
+        QCOMPARE(theme().text3, Theme::light().text);
+        ThemeNotifier::instance().apply(ThemeChoice::Dark);
+        QCOMPARE(theme().axis, Theme::dark().text);
+        ThemeNotifier::instance().setHighContrast(false);
+        QCOMPARE(theme().text3, Theme::dark().text3);
+        ThemeNotifier::instance().apply(ThemeChoice::Light);
+    }
+
+    void choiceNamesRoundTrip() {
+        for (const char* name : {"system", "light", "dark"}) {
+            QCOMPARE(themeChoiceName(parseThemeChoice(name)), QString(name));
+        }
+        QCOMPARE(parseThemeChoice("purple"), ThemeChoice::System);
+    }
+};
+
+SWIMSCOPE_GUI_TEST(ThemeTest)
+#include "theme_test.moc"

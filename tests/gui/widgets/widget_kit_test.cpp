@@ -1,0 +1,89 @@
+#include "gui/widgets/widget_kit.h"
+
+#include <QFrame>
+#include <QGridLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include "tests/gui/support/test_program.h"
+
+using namespace swimscope::gui;
+
+class WidgetKitTest : public QObject {
+    Q_OBJECT
+
+    QWidget m_parent;
+
+private Q_SLOTS:
+    void setsObjectAndAccessibleName() {
+        QWidget widget;
+        setWidgetNames(widget, "thing", "A thing");
+        QCOMPARE(widget.objectName(), QStringLiteral("thing"));
+        QCOMPARE(widget.accessibleName(), QStringLiteral("A thing"));
+    }
+
+    void labelsUsePlainText() {
+        QLabel* label = makeLabel(&m_parent, "label", TypeRole::Small, "hint");
+        QCOMPARE(label->textFormat(), Qt::PlainText);
+        QCOMPARE(label->property("tone").toString(), QStringLiteral("hint"));
+        QCOMPARE(label->font(), typeFont(TypeRole::Small));
+    }
+
+    void buttonsAreNotAutoDefault() {
+        QPushButton* button = makeButton(&m_parent, "go", "primary", "send");
+        QVERIFY(!button->autoDefault());
+        QVERIFY(!button->icon().isNull());
+        QCOMPARE(button->property("kind").toString(), QStringLiteral("primary"));
+    }
+
+    void letsTheKeyboardReachIconButtons() {
+        QCOMPARE(makeIconButton(&m_parent, "close", "close")->focusPolicy(), Qt::TabFocus);
+    }
+
+    void segmentsAreExclusive() {
+        const QList<QToolButton*> segments = makeSegments(&m_parent, "how", 3);
+        QCOMPARE(segments.size(), 3);
+        QVERIFY(segments[0]->isChecked());
+        segments[2]->click();
+        QVERIFY(segments[2]->isChecked());
+        QVERIFY(!segments[0]->isChecked());
+        QCOMPARE(segments[1]->property("segment").toString(), QStringLiteral("middle"));
+        QCOMPARE(segments[2]->property("segment").toString(), QStringLiteral("last"));
+    }
+
+    void setsStyleProperty() {
+        QFrame* panel = makePanel(&m_parent, "panel", "bar");
+        QCOMPARE(panel->property("panel").toString(), QStringLiteral("bar"));
+        setStyleProperty(*panel, "panel", "chrome");
+        QCOMPARE(panel->property("panel").toString(), QStringLiteral("chrome"));
+        QCOMPARE(makeHairline(&m_parent)->height(), 1);
+    }
+
+    void tabOrderFollowsLayout() {
+        QWidget page;
+        QPushButton* last = makeButton(&page, "last");
+        QWidget* bar = makePanel(&page, "bar", "bar");
+        auto* grid = new QGridLayout(bar);
+        grid->addWidget(makeButton(bar, "below"), 1, 0);
+        grid->addWidget(makeButton(bar, "right"), 0, 1);
+        grid->addWidget(makeButton(bar, "left"), 0, 0);
+        auto* column = makeColumn(&page);
+        column->addWidget(bar);
+        column->addWidget(last);
+        setTabOrderFromLayout(page);
+        QStringList names;
+        QWidget* stop = page.findChild<QWidget*>("left");
+        for (int i = 0; i < 4; ++i) {
+            names << stop->objectName();
+            do {
+                stop = stop->nextInFocusChain();
+            } while (stop->focusPolicy() == Qt::NoFocus);
+        }
+        QCOMPARE(names.join(' '), QStringLiteral("left right below last"));
+    }
+};
+
+SWIMSCOPE_GUI_TEST(WidgetKitTest)
+#include "widget_kit_test.moc"

@@ -1,0 +1,108 @@
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "engine/diagnosis/analyzer.h"
+#include "tests/support/polled_cluster.h"
+
+namespace swimscope::test {
+
+/// A watched cluster whose watcher sweeps, and unless it only peeks also taps, measures links and
+/// takes pulses all the time, and a record that hears everything. Findings are worked out every
+/// quarter of a second, and each is kept with the moment when it was first seen.
+class AnalyzedCluster {
+public:
+    struct TimedFinding {
+        base::Instant when{};
+        diagnosis::Finding finding;
+    };
+
+    enum class AccessMode { ObserveTcp, Observe };
+
+    explicit AnalyzedCluster(sim::ClusterOptions options, base::Duration pollInterval = 2s,
+                             AccessMode mode = AccessMode::Observe)
+        : polled(std::move(options), pollerOptions()) {
+        polled.recordsEvents = false;
+        polled.onEvent = [this](const poller::PollerEvent& event) {
+            analyzer.handle(polled.cluster.now(), event);
+        };
+        polled.command(poller::PollCluster{{polled.addressOf(1)}, pollInterval});
+        if (mode == AccessMode::Observe) {
+            polled.command(poller::SampleGossip{10});
+            polled.command(poller::MeasureConnectivity{1s});
+            polled.command(poller::RunReverseProbes{5s});
+        }
+    }
+
+    static poller::PollerOptions pollerOptions() {
+        poller::PollerOptions options;
+        options.self = kPollerAddress;
+        return options;
+    }
+
+    /// Runs on; false as soon as `stop` says so.
+    template <typename Stop>
+    bool run(base::Duration duration, Stop stop) {
+        const base::Instant end = polled.cluster.now() + duration;
+        while (polled.cluster.now() < end) {
+            polled.cluster.runFor(250ms);
+            for (const diagnosis::Finding& finding : status().findings) {
+                recordFinding(finding);
+            }
+            if (stop()) {
+                return false;
+            }
+        }
+        return true;
+    }
+    void run(base::Duration duration) {
+        run(duration, [] { return false; });
+    }
+    /// True when a finding of the kind, about `subject` unless that is "", shows within `ceiling`.
+    bool waitForFinding(diagnosis::CauseCode kind, const std::string& subject,
+                        base::Duration timeout) {
+        return !run(timeout, [&] { return find(kind, subject) != nullptr; });
+    }
+    /// Among the findings of this moment.
+    const diagnosis::Finding* find(diagnosis::CauseCode kind, const std::string& subject = "") {
+        for (const diagnosis::Finding& finding : status().findings) {
+            if (finding.cause == kind && (subject.empty() || finding.subject == subject)) {
+                return &finding;
+            }
+        }
+        return nullptr;
+    }
+    /// All that was ever found, for a failure's message.
+    std::string dump() const {
+        std::string text;
+        for (const TimedFinding& item : history) {
+            text += std::to_string(base::toSeconds(item.when - base::Instant{})) + " s " +
+                    diagnosis::causeName(item.finding.cause) + ": " + item.finding.text.english() +
+                    "\n";
+            for (const std::string& line : base::english(item.finding.evidence)) {
+                text += "        " + line + "\n";
+            }
+        }
+        return text;
+    }
+
+    const diagnosis::ClusterStatus& status() { return *analyzer.evaluate(polled.cluster.now()); }
+
+    PolledCluster polled;
+    diagnosis::Analyzer analyzer;
+    std::vector<TimedFinding> history;
+
+private:
+    void recordFinding(const diagnosis::Finding& finding) {
+        for (const TimedFinding& item : history) {
+            if (item.finding.cause == finding.cause && item.finding.subject == finding.subject) {
+                return;
+            }
+        }
+        history.push_back({polled.cluster.now(), finding});
+    }
+};
+
+}  // namespace swimscope::test

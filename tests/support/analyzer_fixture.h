@@ -1,0 +1,199 @@
+#pragma once
+
+#include <functional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "engine/diagnosis/analyzer.h"
+#include "tests/support/view_builder.h"
+
+namespace swimscope::test {
+
+/// A record that is told events one after the other, each at a second of its own or as given.
+class AnalyzerFixture {
+public:
+    using ViewEditor = std::function<void(ViewBuilder&)>;
+
+    base::Instant now() const { return m_now; }
+    AnalyzerFixture& wait(base::Duration duration) {
+        m_now += duration;
+        return *this;
+    }
+    AnalyzerFixture& feed(const poller::PollerEvent& event) {
+        m_analyzer.handle(m_now, event);
+        return *this;
+    }
+    /// What our own node tells.
+    AnalyzerFixture& feed(const swim::Event& event) {
+        m_analyzer.handle(m_now, event);
+        return *this;
+    }
+    AnalyzerFixture& feedView(ViewBuilder view) {
+        view.at(m_now - base::Instant{});
+        m_now += std::chrono::milliseconds(1);
+        return feed(view.buildEvent());
+    }
+    /// Everybody in turn, all holding all alive but for what `change` does to each view.
+    AnalyzerFixture& pollAll(const std::vector<std::string>& observers,
+                             const ViewEditor& change = nullptr) {
+        for (const std::string& observer : observers) {
+            ViewBuilder view(observer);
+            for (const std::string& member : observers) {
+                view.alive(member);
+            }
+            if (change) {
+                change(view);
+            }
+            feedView(view);
+        }
+        return *this;
+    }
+
+    /// The same, as a round of a sweep that comes again every five seconds.
+    AnalyzerFixture& pollRound(const std::vector<std::string>& observers,
+                               const ViewEditor& change = nullptr) {
+        pollAll(observers, change);
+        poller::PollProgress progress;
+        progress.done = true;
+        progress.interval = std::chrono::seconds(5);
+        return feed(progress);
+    }
+    AnalyzerFixture& feedNoResponse(const std::string& member, poller::FetchError reason) {
+        return feed(poller::FetchFailed{addressForName(member), member, base::verbatim("no answer"),
+                                        reason});
+    }
+
+    diagnosis::Analyzer& analyzer() { return m_analyzer; }
+    const diagnosis::ClusterStatus& status() {
+        const diagnosis::ClusterStatus& status = *m_analyzer.evaluate(m_now);
+        for (const diagnosis::Finding& finding : status.findings) {
+            EXPECT_FALSE(finding.evidence.empty())
+                << finding.text.english() << ": what does it rest on?";
+        }
+        return status;
+    }
+    const std::vector<diagnosis::Finding>& findings() { return status().findings; }
+    /// The first of a kind; nothing when there is none.
+    const diagnosis::Finding* find(diagnosis::CauseCode kind) {
+        for (const diagnosis::Finding& finding : findings()) {
+            if (finding.cause == kind) {
+                return &finding;
+            }
+        }
+        return nullptr;
+    }
+    /// Its sentence; "" when there is none.
+    std::string text(diagnosis::CauseCode kind) {
+        const diagnosis::Finding* finding = find(kind);
+        return finding ? finding->text.english() : "";
+    }
+    std::size_t count(diagnosis::CauseCode kind) {
+        std::size_t count = 0;
+        for (const diagnosis::Finding& finding : findings()) {
+            count += finding.cause == kind ? 1 : 0;
+        }
+        return count;
+    }
+    /// All sentences, for a failure's message.
+    std::string dump() {
+        std::string text;
+        for (const diagnosis::Finding& finding : findings()) {
+            text += std::string(diagnosis::causeName(finding.cause)) + ": " +
+                    finding.text.english() + "\n";
+            for (const std::string& line : base::english(finding.evidence)) {
+                text += "    " + line + "\n";
+            }
+        }
+        return text;
+    }
+
+private:
+    diagnosis::Analyzer m_analyzer;
+    base::Instant m_now = base::Instant{} + std::chrono::seconds(100);
+};
+
+/// "api-01", "api-02", ...
+inline std::vector<std::string> memberNames(const std::string& prefix, std::size_t count) {
+    std::vector<std::string> names;
+    for (std::size_t i = 1; i <= count; ++i) {
+        names.push_back(prefix + "-" + (i < 10 ? "0" : "") + std::to_string(i));
+    }
+    return names;
+}
+
+inline poller::GossipReceived suspectGossip(const std::string& from, const std::string& subject,
+                                            const std::string& sender,
+                                            std::uint32_t incarnation = 1) {
+    poller::GossipReceived gossip;
+    gossip.kind = poller::GossipKind::Suspect;
+    gossip.from = from;
+    gossip.node = subject;
+    gossip.sender = sender;
+    gossip.incarnation = incarnation;
+    return gossip;
+}
+inline poller::GossipReceived deadGossip(const std::string& from, const std::string& subject,
+                                         const std::string& sender, std::uint32_t incarnation = 1) {
+    poller::GossipReceived gossip = suspectGossip(from, subject, sender, incarnation);
+    gossip.kind = poller::GossipKind::Dead;
+    return gossip;
+}
+inline poller::GossipReceived aliveGossip(const std::string& subject, const std::string& sender,
+                                          std::uint32_t incarnation) {
+    poller::GossipReceived gossip = suspectGossip("", subject, sender, incarnation);
+    gossip.kind = poller::GossipKind::Alive;
+    gossip.address = addressForName(subject);
+    return gossip;
+}
+inline poller::LinkProbed makeLinkResult(const std::string& from, const std::string& to,
+                                         bool reaches,
+                                         base::Duration rtt = std::chrono::milliseconds(1)) {
+    poller::LinkProbed probed;
+    probed.from = from;
+    probed.to = to;
+    probed.verdict =
+        reaches ? poller::LinkProbed::Verdict::Reachable : poller::LinkProbed::Verdict::Unreachable;
+    if (reaches) {
+        probed.rtt = rtt;
+    }
+    return probed;
+}
+
+/// Every member asked to ping every other; `answer` changes what comes back.
+inline void probeAllLinks(AnalyzerFixture& builder, const std::vector<std::string>& all,
+                          const std::function<void(poller::LinkProbed&)>& editResult = nullptr) {
+    for (const std::string& from : all) {
+        for (const std::string& to : all) {
+            if (from != to) {
+                poller::LinkProbed probed = makeLinkResult(from, to, /*reaches=*/true);
+                if (editResult) {
+                    editResult(probed);
+                }
+                builder.wait(std::chrono::milliseconds(10)).feed(probed);
+            }
+        }
+    }
+}
+
+inline bool isBetween(const poller::LinkProbed& probed, const char* a, const char* b) {
+    return (probed.from == a && probed.to == b) || (probed.from == b && probed.to == a);
+}
+
+/// `rounds` sweeps, 4 s apart, in which each observer's state is what `of` gives.
+inline void pollWithUserState(AnalyzerFixture& builder, const std::vector<std::string>& all,
+                              int rounds,
+                              const std::function<base::Bytes(const std::string&)>& userState) {
+    for (int i = 0; i < rounds; ++i) {
+        builder.wait(std::chrono::seconds(4)).pollAll(all, [&](ViewBuilder& view) {
+            for (const std::string& name : all) {
+                view.alive(name).meta("");
+            }
+            view.state(userState(view.build()->observer));
+        });
+    }
+}
+
+}  // namespace swimscope::test
