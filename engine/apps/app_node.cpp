@@ -8,9 +8,9 @@ namespace swimscope::apps {
 
 namespace {
 
-/// The id of everything the dialect asks of the node; its outcomes concern nobody else.
+/// ID of all commands issued by the protocol. Their results are filtered out.
 constexpr swim::CommandId kInternal = 0;
-/// Rounds of "events lead to commands lead to events" before we wait for the next input.
+/// Maximum number of event and command iterations per input, to prevent an endless loop.
 constexpr int kMaxRounds = 32;
 
 swim::Options withDelegateVersion(swim::Options options, const AppProtocol& protocol) {

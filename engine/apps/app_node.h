@@ -10,21 +10,22 @@
 
 namespace swimscope::apps {
 
-/// A node together with the dialect it speaks, as one machine: the node's events are shown to the
-/// dialect, what the dialect wants is done on the node, and both yield one ordered stream of
-/// events.
+/// Combines a node and its application protocol into one state machine. Passes node events to the
+/// protocol, runs the protocol's commands on the node, and merges the events of both into one
+/// ordered stream.
 class AppNode final : public io::StateMachine {
 public:
     using AnyEvent = std::variant<swim::Event, AppEvent>;
 
-    /// Sets the spoken delegate version in `options` to the dialect's.
+    /// Overrides the current delegate version in `options` with the protocol's version.
     AppNode(swim::Options options, wire::Security security, std::unique_ptr<AppProtocol> protocol,
             std::uint64_t seed);
     ~AppNode() override;
 
     void start(base::Instant now);
-    /// Ids start at 1: 0 is the dialect's, whose outcomes are not told. A swim::Leave first lets
-    /// the dialect say goodbye; a second one meanwhile fails.
+    /// Submits a command. IDs start at 1; ID 0 is reserved for the protocol's own commands, whose
+    /// results are not emitted. For swim::Leave, the protocol's leave sequence runs first, and a
+    /// second leave during that time fails.
     void command(base::Instant now, swim::CommandId id, swim::Command command);
     void takeEvents(std::vector<AnyEvent>& out);
 
@@ -33,7 +34,7 @@ public:
     AppProtocol& protocol();
     const AppProtocol& protocol() const;
 
-    /// As swim::Node::injectGossip.
+    /// Passes a gossip message that was received outside the node's own socket to the node.
     void injectGossip(base::Instant now, const base::Endpoint& from, wire::MessageType type,
                       base::BytesView body);
     void datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) override;
@@ -51,7 +52,7 @@ public:
     void takeActions(std::vector<io::Action>& out) override;
 
 private:
-    /// Shows the node's news to the dialect and does what it wants, until nothing is new.
+    /// Passes node events to the protocol and runs the resulting commands until no events remain.
     void drainEvents(base::Instant now);
     void apply(base::Instant now, AppOutput& outbox);
 

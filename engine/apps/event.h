@@ -12,26 +12,27 @@
 #include "engine/base/bytes.h"
 #include "engine/swim/event.h"
 
-/// What an application says over memberlist, once its dialect has read it.
+/// Application-level events decoded from memberlist user messages and state.
 namespace swimscope::apps {
 
 using Tags = std::map<std::string, std::string>;
 
-/// Our own envelope, or bytes of another program shown as they are.
+/// A received user message: either a Swimscope envelope or another program's raw bytes.
 struct AppMessage {
     base::Endpoint from;
     swim::Via via = swim::Via::Packet;
-    /// False: `bytes` is the whole foreign message and the fields below are empty.
+    /// If false, `bytes` is the complete raw message, and the ID, sender, timestamp and content
+    /// type are empty.
     bool hasEnvelope = false;
-    /// Unique per message; the same id twice is the same message heard twice.
+    /// Unique message ID, used for deduplication.
     std::string id;
     std::string sender;
     std::optional<std::chrono::system_clock::time_point> sentAt;
     std::string contentType;
     base::Bytes bytes;
-    /// What it is, in a word or two: "text", "Alertmanager silence", "serf query".
+    /// Short description of the content, such as "text", "Alertmanager silence" or "Serf query".
     std::string kind;
-    /// How many bytes more the message had; they were let go because nobody read the reports.
+    /// Number of payload bytes truncated because the event queue was not drained in time.
     std::size_t omitted = 0;
 };
 
@@ -47,21 +48,22 @@ struct ConsulEventFields {
     std::string formatFilters() const;
 };
 
-/// A Serf user event, first sight only.
+/// A Serf user event. Emitted only on first receipt.
 struct UserEvent {
     std::string name;
     base::Bytes payload;
     std::uint64_t lamport = 0;
     bool coalesce = false;
-    /// As in Message.
+    /// Number of payload bytes truncated because the event queue was not drained in time.
     std::size_t omitted = 0;
-    /// Learnt from a member's memory when we joined: it was sent before we came.
+    /// True if the event predates the local node's join and was recovered from a peer's push/pull
+    /// state.
     bool historical = false;
     /// Set if `name` and `payload` were decoded from Consul's envelope.
     std::shared_ptr<const ConsulEventFields> consul{};
 };
 
-/// A Serf query seen by us; keys in it are masked.
+/// A Serf query received by the local node. Encryption keys are masked.
 struct QueryReceived {
     std::string name;
     std::string from;
@@ -70,7 +72,7 @@ struct QueryReceived {
     std::optional<base::Endpoint> conflictsWith = std::nullopt;
 };
 
-/// Serf's word for a member changed: alive, leaving, left, failed.
+/// A member's Serf status changed to alive, leaving, left or failed.
 struct StatusChanged {
     std::string node;
     std::string status;

@@ -5,10 +5,10 @@
 
 namespace swimscope::apps {
 
-/// Turns one received user message into a Message event: ours is opened, anything else is shown as
-/// it is, gossip keys aside, which are blanked. Ours heard before is dropped; ours marked to spread
-/// is handed back to the node for gossip at first sight, so that a broadcast reaches nodes its
-/// sender never talks to.
+/// Converts a received user message into an AppMessage event. Decodes Swimscope envelopes and
+/// passes other messages through, except that payloads with gossip keys are blanked. Drops
+/// duplicate envelopes. If the envelope requests it, rebroadcasts the message on first receipt so
+/// that it reaches nodes its sender never contacts.
 void handleUserMessage(const swim::MessageReceived& received, SeenIds& seen, AppOutput& out);
 
 }  // namespace swimscope::apps

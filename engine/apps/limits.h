@@ -3,51 +3,52 @@
 #include <cstddef>
 #include <cstdint>
 
-/// Every limit that peers (or an overeager application) can run into on this floor.
+/// Resource limits that apply to peer input and local requests in the application layer.
 namespace swimscope::apps {
 
-/// Message ids remembered to tell a message heard twice; the oldest are forgotten first.
+/// Number of message IDs stored for deduplication. The oldest are evicted first.
 inline constexpr std::size_t kMaxSeenIds = 4096;
-/// A longer id of a peer's message is not one of ours and is not remembered.
+/// Maximum message ID length. Longer IDs do not come from Swimscope and are not deduplicated.
 inline constexpr std::size_t kMaxIdBytes = 64;
-/// Names and content types in what is told of a peer's message; the rest is cut off.
+/// Maximum length of peer-supplied names and content types in events. Longer text is truncated.
 inline constexpr std::size_t kMaxDisplayedText = 255;
-/// A longer message is no user event of Serf, whose own limit is 9 KiB for name and payload.
+/// Maximum size of a received Serf user event. Serf itself limits name and payload to 9 KiB.
 inline constexpr std::size_t kMaxUserEventBytes = 10 * 1024;
-/// What is offered to the node for gossip on behalf of others: the largest datagram. The node
-/// refuses what does not fit beside its label and encryption, by the rule it applies to broadcasts
-/// of ours, so what one node may broadcast every other retells.
+/// Maximum size of an envelope offered for rebroadcast, equal to the largest UDP payload. The node
+/// applies the same size check as for its own broadcasts, so any message that one node can
+/// broadcast is relayed by all others.
 inline constexpr std::size_t kMaxRebroadcastBytes = 65507;
-/// Serf messages that are retold: surely fits one datagram beside a label and encryption, and is
-/// Serf's own limit for queries and responses.
+/// Maximum size of a rebroadcast Serf message. Always fits one packet with label and encryption,
+/// and equals Serf's limit for queries and responses.
 inline constexpr std::size_t kMaxSerfRebroadcastBytes = 1024;
 
 inline constexpr std::size_t kMaxTags = 256;
-/// What memberlist carries as metadata.
+/// memberlist's limit for node metadata.
 inline constexpr std::size_t kMaxMetaBytes = 512;
 
-/// Slots of Serf's event and query rings (protocol.md 8.3).
+/// Number of slots in Serf's event and query ring buffers (protocol.md 8.3).
 inline constexpr std::uint64_t kSeenSlots = 512;
-/// Different events remembered for one Lamport time; further ones are dropped.
+/// Maximum number of distinct events stored per Lamport time. Further events are dropped.
 inline constexpr std::size_t kMaxSeenPerSlot = 64;
-/// All that one ring remembers; further messages are dropped until slots are reused.
+/// Maximum total size of one ring buffer. Further messages are dropped until slots are reused.
 inline constexpr std::size_t kMaxSeenBytes = 16u << 20;
-/// Serf messages waiting to be retold, for each of the three queues.
+/// Maximum length of each of the three Serf broadcast queues.
 inline constexpr std::size_t kMaxQueuedRebroadcasts = 4096;
-/// Members whose status we keep, and names of intents about nodes not known yet.
+/// Maximum numbers of tracked members and of buffered intents for unknown nodes.
 inline constexpr std::size_t kMaxSerfMembers = 200'000;
 inline constexpr std::size_t kMaxRecentIntents = 4096;
-/// Members who are told in person that we leave; in larger clusters gossip alone tells the rest.
+/// Maximum number of members that receive the leave intent directly. The rest receive it by gossip.
 inline constexpr std::size_t kMaxDirectLeaveIntents = 512;
-/// So many of them hear it over a stream too, and retell it where our datagrams arrive nowhere.
+/// Number of members that also receive the leave intent over TCP, so that it spreads even if
+/// outbound UDP is blocked.
 inline constexpr std::size_t kTcpLeaveIntents = 3;
-/// Names of those who have left in one push/pull.
+/// Maximum number of left members included in one push/pull state.
 inline constexpr std::size_t kMaxLeftMembersSent = 4096;
-/// Filters looked at in one query, and names in one node filter.
+/// Maximum numbers of filters in a query and of names in a node filter.
 inline constexpr std::size_t kMaxFilters = 64;
 inline constexpr std::size_t kMaxFilterNames = 10'000;
 
-/// Serf's own limits in bytes (protocol.md 8.2).
+/// Serf's own size limits in bytes (protocol.md 8.2).
 inline constexpr std::size_t kUserEventLimit = 512;
 inline constexpr std::size_t kQueryResponseLimit = 1024;
 

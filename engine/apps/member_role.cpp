@@ -13,7 +13,7 @@ std::string tag(const Tags& tags, const std::string& key) {
     return found == tags.end() ? "" : found->second;
 }
 
-/// What both of HashiCorp's agents say alike.
+/// Reads the tags that Consul and Nomad agents have in common.
 MemberRole describeAgent(const char* product, const char* role, const Tags& tags) {
     MemberRole member;
     member.product = product;
@@ -57,12 +57,12 @@ std::string shellQuote(std::string_view argument) {
     return text + "'";
 }
 
-/// Names that begin with "-" would be read as options.
+/// Appends a quoted argument, preceded by "--" if it would otherwise be parsed as an option.
 std::string appendArgument(std::string_view command, std::string_view argument) {
     return std::string(command) + (argument.starts_with('-') ? " -- " : " ") + shellQuote(argument);
 }
 
-/// "db-1.dc1" is of "dc1".
+/// Returns true if `name` ends in "." and the datacenter, as in "db-1.dc1".
 bool hasDatacenterSuffix(std::string_view name, std::string_view datacenter) {
     return !datacenter.empty() && name.size() > datacenter.size() + 1 &&
            name.ends_with(datacenter) && name[name.size() - datacenter.size() - 1] == '.';
@@ -82,7 +82,7 @@ MemberRole describeMember(base::BytesView meta) {
     const std::string role = tag(tags, "role");
     if ((role == "consul" || role == "node") && tags.count("dc") != 0) {
         MemberRole member = describeAgent("Consul", role == "consul" ? "server" : "client", tags);
-        // Consul appends the revision that it was built from.
+        // Strip the source revision that Consul appends to its version.
         member.version = member.version.substr(0, member.version.find(':'));
         member.segment = tag(tags, "segment");
         member.partition = tag(tags, "ap");

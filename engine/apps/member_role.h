@@ -5,51 +5,53 @@
 
 #include "engine/base/bytes.h"
 
-/// What a member is, as its metadata says, and what its product's operators type.
+/// Derives a node's product and role from its metadata and builds product-specific CLI commands.
 namespace swimscope::apps {
 
-/// Fields are empty where the metadata does not say. Another program's words: shown, never trusted.
+/// Product and role according to a node's metadata. Fields are empty if absent. The values are
+/// untrusted and for display only.
 struct MemberRole {
-    /// "Consul", "Nomad", "Serf", "Swimscope", or "" when that cannot be told: plain memberlist,
-    /// and Alertmanager and Grafana, which only their states tell (AlertmanagerState::product).
+    /// "Consul", "Nomad", "Serf" or "Swimscope". Empty for plain memberlist, and for Alertmanager
+    /// and Grafana, which can only be detected from their state (AlertmanagerState::product).
     std::string product;
-    /// "server" or "client" in Consul and Nomad, elsewhere the role tag.
+    /// "server" or "client" for Consul and Nomad, otherwise the value of the role tag.
     std::string role;
     std::string datacenter;
-    /// Nomad's.
+    /// Nomad region.
     std::string region;
-    /// Consul's network segment and admin partition; "" is the default one.
+    /// Consul network segment and admin partition. Empty means the default.
     std::string segment;
     std::string partition;
-    /// The product's build; for Serf what people put into a "version" tag.
+    /// Product version. For Serf, the value of the user-defined "version" tag.
     std::string version;
-    /// Consul's and Nomad's ID of the machine's agent, which outlives its name.
+    /// Consul or Nomad node ID, which stays the same when the node is renamed.
     std::string nodeId;
-    /// Servers that a Consul or Nomad server waits for; "" when it does not.
+    /// Number of servers that a Consul or Nomad server expects for bootstrapping. Empty if not set.
     std::string expect;
 
     bool operator==(const MemberRole&) const = default;
 };
-/// Consul's and Nomad's tags are those of their agents' own sources (consul agent/consul,
-/// setupSerf; nomad/server.go, setupSerf; protocol.md 8.6 and 8.7).
+/// Derives the role from node metadata. The tag names follow the agents' sources (consul
+/// agent/consul, setupSerf; nomad/server.go, setupSerf; protocol.md 8.6 and 8.7).
 MemberRole describeMember(base::BytesView meta);
 
-/// Whether the member is one of a pool that admits only servers of the product: Nomad's, and
-/// Consul's WAN pool, whose members are named "db-1.dc1" (protocol.md 8.6 and 8.7).
+/// Returns true if the member belongs to a servers-only pool: Nomad's, or Consul's WAN pool, where
+/// names have the form "db-1.dc1" (protocol.md 8.6 and 8.7).
 bool isInServerPool(const MemberRole& member, std::string_view name);
 
-/// The tag by which nodes of ours say what they are; its value is the version.
+/// Tag that identifies Swimscope nodes. Its value is the Swimscope version.
 inline constexpr std::string_view kSwimscopeTag = "swimscope";
-/// Whether metadata, Serf's or plain, carries that tag. Cheap for everybody else's.
+/// Returns true if Serf or plain metadata contains kSwimscopeTag. Rejects most other metadata
+/// without decoding it.
 bool isSwimscope(base::BytesView meta);
 
-/// The command that makes a dead member leave, ready for a shell: "consul force-leave db-1". Empty
-/// for products that have none. With the member's `datacenter` a member of Consul's WAN pool is
-/// known by its name, "db-1.dc1", and is removed from that pool only.
+/// Returns the shell command that force-removes a failed member, such as "consul force-leave db-1",
+/// or an empty string if the product has none. A Consul name that ends in `datacenter`, such as
+/// "db-1.dc1", is removed from the WAN pool only.
 std::string forceLeaveCommand(std::string_view product, std::string_view name,
                               std::string_view datacenter = {});
-/// The command that makes the agent on which it is typed join another: "serf join 10.0.0.1:7946".
-/// Empty for products that have none.
+/// Returns the shell command that makes an agent join `address`, such as "serf join 10.0.0.1:7946",
+/// or an empty string if the product has none.
 std::string joinCommand(std::string_view product, std::string_view address);
 
 }  // namespace swimscope::apps

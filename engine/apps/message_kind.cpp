@@ -9,7 +9,7 @@ namespace swimscope::apps {
 namespace {
 
 bool isSerf(base::BytesView bytes) {
-    // A map or nil follows the type byte of every Serf message.
+    // In every Serf message, a msgpack map follows the type byte.
     if (bytes.size() < 2 || ((bytes[1] & 0xf0) != 0x80 && bytes[1] != 0xde)) {
         return false;
     }
@@ -90,7 +90,7 @@ bool containsKeys(base::BytesView bytes) {
         }
         case SerfType::Relay: {
             const auto relay = decodeSerfRelay(bytes.subspan(1));
-            // What is relayed is never itself a relay, so this goes no deeper.
+            // Only relayed query responses are inspected, so the recursion is one level deep.
             return relay && !relay->inner.empty() &&
                    relay->inner[0] == static_cast<std::uint8_t>(SerfType::QueryResponse) &&
                    containsKeys(relay->inner);

@@ -7,12 +7,12 @@
 
 namespace swimscope::apps {
 
-/// A word or two for a message of ours, by its content type: "text", "JSON", else the type itself.
+/// Returns a short label for a content type: "text", "JSON", "bytes" or the type itself.
 std::string describeContentType(std::string_view contentType);
-/// A word or two for the bytes of another program: "Alertmanager silence", "Serf query", "text",
-/// "bytes". Only what decodes completely gets a program's name.
+/// Returns a short label for another program's message, such as "Alertmanager silence", "Serf
+/// query", "text" or "bytes". Names a product only if the message decodes successfully.
 std::string describeRawMessage(base::BytesView bytes);
-/// True for a Serf message that carries gossip keys: its bytes must not be shown.
+/// Returns true for a Serf message that contains gossip keys and must not be displayed.
 bool containsKeys(base::BytesView bytes);
 
 }  // namespace swimscope::apps

@@ -12,8 +12,8 @@ PlainProtocol::PlainProtocol(AppOptions options)
       m_meta(options.meta.value_or(base::Bytes())),
       m_raw(options.meta.has_value()),
       m_random(options.seed) {
-    // Tags that cannot be metadata are left out here; whoever takes them from a person has asked
-    // setTags() on a trial dialect, or sees that tags() lacks them.
+    // Tags that cannot be encoded are dropped. Callers validate user input with setTags() on a
+    // temporary instance, or check tags() afterward.
     if (!options.tags.empty()) {
         (void)setTags(std::move(options.tags));
     } else {
@@ -37,7 +37,7 @@ base::Result<swim::Broadcast> PlainProtocol::wrapBroadcast(
     std::chrono::system_clock::time_point wallClock) {
     apps::Envelope message = makeEnvelope(m_random, m_nodeName, payload, contentType, wallClock);
     message.rebroadcast = true;
-    // Others will gossip it back to us.
+    // Record the ID so that copies gossiped back to the local node are ignored.
     m_seen.insert(message.id);
     return swim::Broadcast{apps::encode(message), swim::Broadcast::RelayedBy::Swimscope};
 }

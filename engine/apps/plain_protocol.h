@@ -7,8 +7,9 @@
 
 namespace swimscope::apps {
 
-/// Our own messages in an envelope, everybody else's shown as they are. Needs nothing of its peers:
-/// metadata is free, there is no local state, and clusters of any memberlist program admit it.
+/// Protocol for plain memberlist clusters. Wraps outgoing messages in the Swimscope envelope and
+/// passes other messages through unchanged. Uses free-form metadata and no push/pull state, so it
+/// is compatible with any memberlist program.
 class PlainProtocol final : public AppProtocol {
 public:
     explicit PlainProtocol(AppOptions options);
@@ -39,7 +40,7 @@ private:
     std::string m_nodeName;
     LocalTags m_tags;
     base::Bytes m_meta;
-    /// The metadata is somebody's own bytes, and not written from tags.
+    /// True if the metadata was set as raw bytes instead of being encoded from tags.
     bool m_raw = false;
     base::Random m_random;
     SeenIds m_seen;

@@ -6,19 +6,19 @@
 
 namespace swimscope::apps {
 
-/// What a product listens for on one of its usual ports.
+/// The service that a product runs on one of its default ports.
 enum class PortUse : std::uint8_t { Gossip, Commands, Http, Grpc, Dns, Metrics };
 
-/// A port that a gossiping product uses unless it is told otherwise.
+/// A default port of a memberlist-based product.
 struct ProductPort {
     std::uint16_t port;
     std::string_view product;
     PortUse use;
-    /// Where the same product's members gossip.
+    /// The gossip port of the same product.
     std::uint16_t gossip;
 };
 
-/// From the products' own lists of ports; nothing for a port that none of them claims.
+/// Looks up a port among the products' documented defaults. Returns nullopt for an unknown port.
 std::optional<ProductPort> findProductPort(std::uint16_t port);
 
 }  // namespace swimscope::apps

@@ -2,16 +2,16 @@
 
 #include <cstddef>
 
-/// Every limit that a peer's bytes can run into on this floor.
+/// Resource limits for decoding untrusted protobuf messages.
 namespace swimscope::apps {
 
-/// As large as a memberlist user message can be.
+/// Maximum protobuf message size, equal to memberlist's limit for user messages.
 inline constexpr std::size_t kMaxProtobuf = 20u << 20;
-/// Parts of one state: Grafana has three for each organisation.
+/// Maximum number of parts in one state. Grafana uses three per organization.
 inline constexpr std::size_t kMaxAlertmanagerParts = 10'000;
-/// Records of one kind read from one state.
+/// Maximum number of records of one kind decoded from one state.
 inline constexpr std::size_t kMaxAlertmanagerRecords = 10000;
-/// Keys of one dskit state, and instances read from its rings.
+/// Maximum numbers of keys and ring instances decoded from one dskit state.
 inline constexpr std::size_t kMaxDskitPairs = 1000;
 inline constexpr std::size_t kMaxRingInstances = 20'000;
 

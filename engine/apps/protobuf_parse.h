@@ -5,7 +5,8 @@
 
 namespace swimscope::apps {
 
-/// Reads a generated message; false when the bytes are damaged or too many.
+/// Parses `bytes` into a generated protobuf message. Returns false if they are malformed or exceed
+/// kMaxProtobuf.
 template <typename Pb>
 bool parse(Pb& pb, base::BytesView bytes) {
     return bytes.size() <= kMaxProtobuf &&

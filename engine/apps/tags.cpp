@@ -15,7 +15,7 @@ bool hasWhitespace(std::string_view text) {
     return text.find_first_of(" \t\r\n") != std::string_view::npos;
 }
 
-/// Where dskit's members route by zones: version 1, the role, and the zone with its length
+/// Decodes dskit's zone-aware routing metadata: version 1, the role and the length-prefixed zone
 /// (dskit, kv/memberlist/node_meta.go).
 Tags decodeZone(base::BytesView meta) {
     constexpr std::size_t kHead = 3;

@@ -4,28 +4,29 @@
 #include "engine/base/bytes.h"
 #include "engine/base/result.h"
 
-/// Tags as metadata carries them: Serf's marked map, or our plain "k=v k=v" text.
+/// Encodes and decodes tags in node metadata, either as Serf's tag map or as plain "k=v k=v" text.
 namespace swimscope::apps {
 
-/// The tags of our own node: as a person gave them, and as others see them.
+/// The local node's tags, as configured by the user and as advertised to peers.
 struct LocalTags {
     Tags configured;
-    /// See AppOptions.
+    /// See AppOptions::swimscopeVersion.
     std::string swimscopeVersion;
 
-    /// `given` and kSwimscopeTag, unless it is among them.
+    /// Returns the configured tags plus kSwimscopeTag, unless that tag is already set.
     Tags advertised() const;
 };
 
-/// ff and a msgpack map, keys in order.
+/// Encodes tags in Serf's format: the byte 0xff followed by a msgpack map with sorted keys.
 base::Bytes encodeTagMap(const Tags& tags);
-/// What could be read before the first damage, as Serf agents do; empty without the ff mark.
+/// Decodes Serf's tag map up to the first malformed entry, as Serf agents do. Returns no tags if
+/// the 0xff marker is missing.
 Tags decodeTagMap(base::BytesView meta);
 
-/// "k=v k=v" in order of keys. An error when a key is empty or holds a blank or "=", or a value
-/// holds a blank: the text could not be read back.
+/// Encodes tags as "k=v k=v", sorted by key. Fails if a key is empty or contains "=", or if a key
+/// or value contains whitespace.
 base::Result<base::Bytes> encodeTagText(const Tags& tags);
-/// Empty unless every word is "k=v".
+/// Decodes "k=v k=v" text. Returns no tags unless every token has that form.
 Tags decodeTagText(base::BytesView meta);
 
 }  // namespace swimscope::apps

@@ -10,7 +10,7 @@ namespace swimscope::apps {
 
 namespace {
 
-/// Moves the records of one part behind `into`; false when they could not be read to their end.
+/// Appends the decoded records of one part to `out`. Returns false if decoding failed.
 template <typename Record>
 bool appendRecords(base::Result<std::vector<Record>> decoded, const std::string& organization,
                    std::vector<Record>& out) {
@@ -65,7 +65,7 @@ std::optional<AlertmanagerState> readAlertmanager(base::BytesView bytes) {
             state.undecoded.push_back({part.key, part.data.size()});
         }
     }
-    // Any protobuf could pass for parts; the keys tell.
+    // Require a known key, because unrelated protobuf messages can also parse as parts.
     return known ? std::optional(std::move(state)) : std::nullopt;
 }
 

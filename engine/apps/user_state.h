@@ -12,30 +12,30 @@
 #include "engine/apps/serf/serf_message.h"
 #include "engine/base/bytes.h"
 
-/// The application's part of a peek, read for those who watch: which program it is, and what its
-/// state says. Pure; bounded by the bytes that came.
+/// Detects the application from a push/pull user state and decodes the state for display. All
+/// functions are pure, and their cost is bounded by the input size.
 namespace swimscope::apps {
 
-/// A part of a state that is not shown: nobody here knows it, or it is damaged.
+/// A part of a user state that is unknown or malformed and cannot be displayed.
 struct UndecodedPart {
     std::string name;
-    /// In bytes.
+    /// Size in bytes.
     std::size_t size = 0;
     bool operator==(const UndecodedPart&) const = default;
 };
 
-/// What a replica of Alertmanager or Grafana holds.
+/// Replicated state of an Alertmanager or Grafana instance.
 struct AlertmanagerState {
     /// "Alertmanager" or "Grafana".
     std::string_view product = "Alertmanager";
-    /// Numbers of Grafana's organisations, in order of the state; each has an Alertmanager.
+    /// Grafana organization IDs in order of appearance. Each has its own Alertmanager.
     std::vector<std::string> organizations;
     std::vector<apps::AlertmanagerSilence> silences;
     std::vector<apps::AlertmanagerNotification> notifications;
     std::vector<UndecodedPart> undecoded;
 };
 
-/// What an instance of Loki, Mimir, Tempo or Cortex holds.
+/// Hash ring state of a Loki, Mimir, Tempo or Cortex instance.
 struct RingState {
     struct Ring {
         std::string key;
@@ -45,16 +45,17 @@ struct RingState {
     std::vector<UndecodedPart> undecoded;
 };
 
-/// Nothing when the bytes are none or nobody's that is known here.
+/// A decoded user state. std::monostate if the state is empty or not recognized.
 using UserState = std::variant<std::monostate, SerfPushPull, AlertmanagerState, RingState>;
 
-/// `dialect` is "auto" or "" to find out, "serf", "alertmanager", or anything else for nothing.
+/// Decodes a user state. `protocol` is "serf", "alertmanager", or "auto" or empty for detection.
+/// Any other value disables decoding.
 UserState decodeUserState(base::BytesView state, std::string_view protocol = "auto");
-/// "serf", "alertmanager", "dskit", "".
+/// Returns "serf", "alertmanager", "dskit" or an empty string.
 std::string_view userStateName(const UserState& state);
 
-/// What is not shown of `bytes`, which were read as `state`. The whole of a state that nobody here
-/// knows has no name.
+/// Returns the parts of `bytes` that are not represented in `state`. An unrecognized state is
+/// returned as one unnamed part.
 std::vector<UndecodedPart> undecodedParts(const UserState& state, base::BytesView bytes);
 
 /// Returns the recent user events, newest first. Consul's envelope is removed.

@@ -15,8 +15,8 @@ namespace {
 constexpr std::size_t kV4Bytes = 4;
 constexpr std::size_t kV6Bytes = 16;
 
-/// Into room for 16 letters; gives the end. Programs ask for thousands at once, and inet_ntop goes
-/// through printf.
+/// Writes dotted-decimal text to a buffer of at least 16 characters and returns its end. Avoids
+/// inet_ntop, which uses printf and is too slow for thousands of addresses.
 char* writeV4(BytesView bytes, char* out) {
     for (const std::uint8_t byte : bytes) {
         *out = static_cast<char>('0' + byte / 100);
@@ -29,7 +29,8 @@ char* writeV4(BytesView bytes, char* out) {
     return out - 1;
 }
 
-/// By name or number; 0 when this computer has no such interface.
+/// Returns the index of an interface given by name or number, or 0 if this host has no such
+/// interface.
 std::uint32_t interfaceIndex(const std::string& nameOrIndex) {
     std::uint32_t number = 0;
     const auto read =
@@ -171,7 +172,7 @@ std::optional<Endpoint> Endpoint::parse(std::string_view text) {
     const HostPort parts = splitHostPort(text);
     const auto ip = IpAddress::parse(parts.host);
     const auto port = parts.port ? parsePort(*parts.port) : std::nullopt;
-    // A bare IPv6 text and a port run together without brackets, so brackets are required there.
+    // IPv6 requires brackets, because the port would otherwise be ambiguous.
     if (!ip || !port || parts.bracketed != (ip->bytes().size() == kV6Bytes)) {
         return std::nullopt;
     }
@@ -182,7 +183,7 @@ bool Endpoint::isSameAddress(const Endpoint& other) const {
     if (port != other.port) {
         return false;
     }
-    // Of two in the same form the bytes decide.
+    // Addresses of equal length can be compared without unmapping.
     return ip.bytes().size() == other.ip.bytes().size() ? ip == other.ip
                                                         : ip.unmapped() == other.ip.unmapped();
 }

@@ -12,21 +12,20 @@
 
 namespace swimscope::base {
 
-/// An IP address exactly as it came from the wire: 4 bytes, 16 bytes (IPv6, or IPv4 in mapped
-/// form), or any other length up to 16 that a peer made up. Peers compare the raw bytes, so they
-/// are kept verbatim; only connecting and displaying looks through the mapped form.
-///
-/// A link-local address may carry the number of the interface behind which it is. That is no part
-/// of which address it is: a peer tells it without.
+/// An IP address in its wire form: 4 bytes, 16 bytes (IPv6 or IPv4-mapped), or any other length up
+/// to 16 that a peer sent. The bytes are stored verbatim because peers compare them that way.
+/// Mapped addresses are unmapped only to connect and to display.
+/// A link-local address may carry a scope ID (interface index). Comparisons ignore it, because
+/// peers do not transmit it.
 class IpAddress {
 public:
     static constexpr std::size_t kMaxBytes = 16;
 
     IpAddress() = default;
-    /// Nothing when longer than kMaxBytes.
+    /// Returns nullopt if `bytes` is longer than kMaxBytes.
     static std::optional<IpAddress> fromBytes(BytesView bytes);
-    /// Text such as "127.0.0.1" (4 bytes), "::1" (16 bytes) or "fe80::1%eth0", whose interface this
-    /// computer must have.
+    /// Parses text such as "127.0.0.1" (4 bytes), "::1" (16 bytes) or "fe80::1%eth0". Returns
+    /// nullopt if the text is invalid or this host has no such interface.
     static std::optional<IpAddress> parse(std::string_view text);
     static IpAddress v4(std::uint8_t a, std::uint8_t b, std::uint8_t c, std::uint8_t d) {
         IpAddress out;
@@ -37,14 +36,14 @@ public:
 
     BytesView bytes() const { return {m_bytes.data(), m_size}; }
     bool empty() const { return m_size == 0; }
-    /// As equal to bytes(); IPv4, by far the most, is compared in place.
+    /// Returns true if `bytes` equals bytes(). Has a fast path for IPv4.
     bool hasBytes(BytesView bytes) const {
         if (bytes.size() == 4 && m_size == 4) {
             return std::memcmp(bytes.data(), m_bytes.data(), 4) == 0;
         }
         return equal(bytes, this->bytes());
     }
-    /// The mapped form of an IPv4 address as its 4 bytes; everything else unchanged.
+    /// Converts an IPv4-mapped address to its 4-byte form. Returns other addresses unchanged.
     IpAddress unmapped() const {
         return m_size != 4 && isMapped() ? v4(m_bytes[12], m_bytes[13], m_bytes[14], m_bytes[15])
                                          : *this;
@@ -53,12 +52,14 @@ public:
     bool isV6() const { return m_size == kMaxBytes && !isMapped(); }
     bool isLoopback() const;
     bool isUnspecified() const;
-    /// Of one cable, or what passes for one: 169.254.0.0/16 and fe80::/10.
+    /// Returns true for 169.254.0.0/16 and fe80::/10.
     bool isLinkLocal() const;
-    /// As this computer numbers its interfaces; 0 is none or not known.
+    /// Returns the index of the network interface on this host, or 0 if there is none or it is
+    /// unknown.
     std::uint32_t scopeId() const { return m_scopeId; }
     IpAddress withScopeId(std::uint32_t scope) const;
-    /// Usual text; bytes of an odd length as "?hex".
+    /// Returns the standard notation, or "?" and hex digits if the length is neither 4 nor 16
+    /// bytes.
     std::string toString() const;
 
     std::strong_ordering operator<=>(const IpAddress& other) const {
@@ -77,11 +78,11 @@ private:
     std::uint32_t m_scopeId = 0;
 };
 
-/// Decimal digits from 0 to 65535 and nothing else.
+/// Parses a decimal port number from 0 to 65535. Returns nullopt for any other text.
 std::optional<std::uint16_t> parsePort(std::string_view text);
 
-/// The parts of "HOST", "HOST:PORT", "[IPv6]" and "[IPv6]:PORT". Several colons without brackets
-/// are a bare IPv6 address. Borrowed from the text; nothing is checked.
+/// The parts of "HOST", "HOST:PORT", "[IPv6]" or "[IPv6]:PORT". Text with several colons and no
+/// brackets is a bare IPv6 address. The views point into the input and are not validated.
 struct HostPort {
     std::string_view host;
     std::optional<std::string_view> port;
@@ -93,14 +94,14 @@ struct Endpoint {
     IpAddress ip;
     std::uint16_t port = 0;
 
-    /// "10.0.0.1:7946", "[::1]:7946".
+    /// Formats the endpoint as "10.0.0.1:7946" or "[::1]:7946".
     std::string toString() const;
-    /// The same behind what `out` holds, for whoever writes thousands.
+    /// Appends the result of toString() to `out`, avoiding a temporary string for IPv4.
     void appendTo(std::string& out) const;
-    /// Reads what toString writes of an IPv4 or IPv6 address (mapped IPv4 comes back as 4 bytes);
-    /// nothing for the "?hex" of other lengths. The port is required.
+    /// Parses the output of toString(). The port is required, and mapped IPv4 round-trips as 4
+    /// bytes. Returns nullopt for invalid text, including the "?hex" form.
     static std::optional<Endpoint> parse(std::string_view text);
-    /// Same place to send to: mapped IPv4 equals plain IPv4.
+    /// Compares address and port, treating IPv4-mapped and plain IPv4 addresses as equal.
     bool isSameAddress(const Endpoint& other) const;
 
     auto operator<=>(const Endpoint&) const = default;

@@ -41,7 +41,7 @@ Result<Cidr> Cidr::parse(std::string_view text) {
 
 bool Cidr::contains(const IpAddress& ip) const {
     if (ip.bytes().size() == 4 && network.bytes().size() == 4) {
-        // By far the most, so in one step.
+        // Fast path for IPv4, the common case.
         return prefix == 0 ||
                (readUint32(ip.bytes()) ^ readUint32(network.bytes())) >> (32 - prefix) == 0;
     }

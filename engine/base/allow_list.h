@@ -11,24 +11,26 @@
 
 namespace swimscope::base {
 
-/// A block of addresses, "10.0.0.0/8" or "fd00::/8". Bits behind the prefix do not matter.
+/// A CIDR block such as "10.0.0.0/8" or "fd00::/8". Host bits are ignored.
 struct Cidr {
     IpAddress network;
     std::uint8_t prefix = 0;
 
-    /// An address alone is no block; the prefix is required.
+    /// Parses "ADDRESS/PREFIX". The prefix length is required.
     static Result<Cidr> parse(std::string_view text);
-    /// Mapped IPv4 counts as IPv4; a block of one family holds nothing of the other.
+    /// Returns true if `ip` is in the block. Mapped IPv4 counts as IPv4, and an address of the
+    /// other family never matches.
     bool contains(const IpAddress& ip) const;
 };
 
-/// Who may enter (protocol.md 4.10). Empty allows everybody.
+/// The CIDR blocks from which nodes are accepted (protocol.md 4.10). An empty list allows all
+/// addresses.
 class AllowList {
 public:
-    /// The error names the text that is no block.
+    /// Parses CIDR blocks. The error quotes the first invalid one.
     static Result<AllowList> parse(std::span<const std::string> blocks);
 
-    /// False when everybody is allowed, so that callers may save the question.
+    /// Returns false if all addresses are allowed, so that callers can skip the check.
     bool isRestricted() const { return !m_blocks.empty(); }
     bool allows(const IpAddress& ip) const { return m_blocks.empty() || matchesAnyBlock(ip); }
 

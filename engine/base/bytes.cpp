@@ -35,7 +35,7 @@ std::string_view trimmed(std::string_view text) {
     return text;
 }
 
-/// Removes the padding; false when it does not complete a group of four.
+/// Removes base64 padding. Returns false if the padding or the length is invalid.
 bool dropBase64Padding(std::string_view& text) {
     std::size_t pads = 0;
     while (!text.empty() && text.back() == '=') {
@@ -50,7 +50,7 @@ bool isControl(BytesView sequence) {
     if (sequence.size() == 1) {
         return (first < 0x20 && first != '\t' && first != '\n') || first == 0x7f;
     }
-    // U+0080..U+009F, the second block of control characters.
+    // The C1 control characters, U+0080..U+009F.
     return sequence.size() == 2 && first == 0xc2 && sequence[1] < 0xa0;
 }
 
@@ -191,8 +191,8 @@ char32_t codePoint(BytesView sequence) {
 }
 
 bool isDeceptive(char32_t code) {
-    // Unicode's default ignorables, its other blanks but the one that Chinese uses, its separators
-    // of lines, annotations and private letters.
+    // Unicode default-ignorable code points, spaces (except the ideographic space), line
+    // separators, annotation characters and private-use areas.
     static constexpr std::array<std::pair<char32_t, char32_t>, 24> kRanges{{
         {0xa0, 0xa0},       {0xad, 0xad},       {0x34f, 0x34f},     {0x61c, 0x61c},
         {0x115f, 0x1160},   {0x1680, 0x1680},   {0x17b4, 0x17b5},   {0x180b, 0x180f},
@@ -237,7 +237,8 @@ bool isLatinSpoof(std::string_view text) {
 
 namespace {
 
-/// `isPlain` says of each letter that is no control character whether it is shown as it is.
+/// Escapes invalid UTF-8, control characters and every code point for which `isPlain` returns
+/// false.
 template <typename IsPlain>
 std::string escaped(std::string_view text, IsPlain isPlain) {
     std::string out;
@@ -259,14 +260,14 @@ std::string escaped(std::string_view text, IsPlain isPlain) {
     return out;
 }
 
-/// What is drawn over the letter before it.
+/// Returns true for combining marks, which are drawn over the preceding character.
 bool isCombiningMark(char32_t code) {
     return (code >= 0x300 && code <= 0x36f) || (code >= 0x483 && code <= 0x489) ||
            (code >= 0x1ab0 && code <= 0x1aff) || (code >= 0x1dc0 && code <= 0x1dff) ||
            (code >= 0x20d0 && code <= 0x20ff) || (code >= 0xfe20 && code <= 0xfe2f);
 }
 
-/// So are nearly all names.
+/// Returns true for printable ASCII without spaces, which covers nearly all node names.
 bool isPlainAscii(std::string_view text) {
     return std::all_of(text.begin(), text.end(),
                        [](char code) { return code > ' ' && code < 0x7f; });
@@ -275,7 +276,7 @@ bool isPlainAscii(std::string_view text) {
 }  // namespace
 
 std::string printable(std::string_view text) {
-    // Languages need two; towers of them grow over the lines above.
+    // Natural languages need at most two combining marks. Taller stacks overlap the lines above.
     constexpr int kMaxCombiningMarks = 2;
     int marks = 0;
     return escaped(text, [&marks](char32_t code) {

@@ -2,12 +2,12 @@
 
 namespace swimscope::base {
 
-/// Says on standard error where one of our own invariants is broken, and ends the program.
+/// Prints the location of a failed check to standard error and aborts.
 [[noreturn]] void checkFailed(const char* file, int line);
 
-/// What must hold as long as our own code is right: numbers of rows, counts, the order of calls. On
-/// in every build, so it costs a comparison at most. Never for what a peer, a file or a person may
-/// bring about; that is refused with a reason.
+/// Asserts an internal invariant, such as a row index, a count or a call order. Enabled in all
+/// builds, so keep the condition cheap. Do not use it to validate input from peers, files or users;
+/// return an error instead.
 inline void check(bool condition, const char* file = __builtin_FILE(),
                   int line = __builtin_LINE()) {
     if (!condition) [[unlikely]] {

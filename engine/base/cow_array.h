@@ -11,16 +11,16 @@
 
 namespace swimscope::base {
 
-/// A growing array whose copies share their blocks until one of them writes: a copy costs one
-/// pointer per block, and thousands of nearly equal arrays cost little more than one. Copies may
-/// be used by different threads.
+/// A growable copy-on-write array. Copies share blocks until one of them writes, so a copy costs
+/// one pointer per block and thousands of similar arrays use little more memory than one. Different
+/// copies may be used on different threads.
 template <typename T, std::size_t BlockSize = 256>
 class CowArray {
 public:
     using Block = std::array<T, BlockSize>;
     static constexpr std::size_t kBlockSize = BlockSize;
 
-    /// For reading.
+    /// Read-only forward iterator.
     class Iterator {
     public:
         using iterator_category = std::forward_iterator_tag;
@@ -54,13 +54,13 @@ public:
     const T& operator[](std::size_t index) const {
         return (*m_blocks[index / BlockSize])[index % BlockSize];
     }
-    /// For writing; copies the block first when another array shares it.
+    /// Returns a mutable reference, first copying the block if another array shares it.
     T& edit(std::size_t index) { return m_blocks[index / BlockSize].edit()[index % BlockSize]; }
     void append(T element) {
         grow(m_size + 1);
         edit(m_size - 1) = std::move(element);
     }
-    /// New elements are value-initialised. Never shrinks.
+    /// Grows the array to `size`, value-initializing new elements. Never shrinks.
     void grow(std::size_t size) {
         while (m_blocks.size() * BlockSize < size) {
             m_blocks.push_back(Ref<Block>::make());
@@ -68,10 +68,10 @@ public:
         m_size = size > m_size ? size : m_size;
     }
 
-    /// Begins to fetch the list of blocks from memory.
+    /// Prefetches the block table into the CPU cache.
     void prefetchBlocks() const { prefetch(m_blocks.data()); }
 
-    /// True when both hold the very same block there, so that comparing its elements is needless.
+    /// Returns true if both arrays share the given block, in which case its elements are equal.
     bool sharesBlock(std::size_t block, const CowArray& other) const {
         return block < m_blocks.size() && block < other.m_blocks.size() &&
                m_blocks[block] == other.m_blocks[block];

@@ -8,7 +8,7 @@
 
 namespace swimscope::base {
 
-/// For unordered containers.
+/// Hash function for using Endpoint in unordered containers.
 struct EndpointHash {
     std::size_t operator()(const Endpoint& endpoint) const {
         return std::hash<std::string_view>()(asText(endpoint.ip.bytes())) + endpoint.port;

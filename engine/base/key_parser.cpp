@@ -24,7 +24,7 @@ bool consumePrefix(std::string_view word, std::string_view& text) {
     return matches;
 }
 
-/// Windows writes one before UTF-8, or takes two bytes for each character.
+/// Strips a UTF-8 byte order mark and narrows UTF-16 text, both of which Windows tools produce.
 std::string withoutByteOrderMark(std::string_view text) {
     if (text.starts_with("\xef\xbb\xbf")) {
         return std::string(text.substr(3));
@@ -37,7 +37,7 @@ std::string withoutByteOrderMark(std::string_view text) {
     return plain;
 }
 
-/// A quoted "#" belongs to a value of a configuration.
+/// Strips a trailing comment. A "#" inside quotes is part of a configuration value.
 std::string_view withoutComment(std::string_view line) {
     std::size_t at = line.find('#');
     while (at != std::string_view::npos && std::count(line.begin(), line.begin() + at, '"') % 2) {
@@ -57,8 +57,8 @@ bool isNamePart(char c) {
     return c == '_' || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
 }
 
-/// What a line of a configuration gives to its `encrypt`. There are an `auto_encrypt` and an
-/// `encrypt_verify_incoming` too.
+/// Returns the value that a configuration line assigns to `encrypt` or `encrypt_key`. Does not
+/// match `auto_encrypt` or `encrypt_verify_incoming`.
 std::optional<std::string_view> findEncryptValue(std::string_view line) {
     constexpr std::string_view kName = "encrypt";
     if (skipLeading(kWhitespace, line).starts_with("//")) {
@@ -120,7 +120,7 @@ Result<std::vector<Bytes>> parseKeys(std::string_view text) {
     }
     std::vector<Bytes> keys;
     std::size_t number = 0;
-    // The listing of Consul's API has counts and names beside its keys.
+    // A keyring listing from Consul's API also contains counts and names, which are skipped.
     const bool isListing =
         !encrypt && plain.find('{') != plain.npos && plain.find('{') < plain.find('"');
     for (const std::string_view word : encrypt ? *encrypt : tokens) {

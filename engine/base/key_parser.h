@@ -9,18 +9,18 @@
 
 namespace swimscope::base {
 
-/// AES takes keys of these lengths and no others.
+/// Returns true if `bytes` is a valid AES key length.
 constexpr bool isKeyLength(std::size_t bytes) {
     return bytes == 16 || bytes == 24 || bytes == 32;
 }
 
-/// Gossip keys as people keep them, in the order in which they stand and each once:
-/// - words in base64 or hex between blanks, commas, quotes or brackets, so also the JSON array of
-///   Serf's and Consul's keyring files; "#" begins a comment that ends with its line;
-/// - a whole configuration, of which only `encrypt` (Consul, Nomad) and `encrypt_key` (Serf) are
-///   read, in HCL, JSON or as on a command line.
-/// What can be read as hex and as base64 (32 digits) gives both keys, the one in hex first. A byte
-/// order mark is skipped. Nothing that holds no key is an error; none repeats a key.
+/// Extracts gossip keys from text, in order and without duplicates. Accepts:
+/// - base64 or hex tokens separated by whitespace, commas, quotes or brackets, which includes Serf
+///   and Consul JSON keyring files ("#" starts a line comment);
+/// - a configuration in HCL, JSON or command-line form, of which only `encrypt` (Consul, Nomad) and
+///   `encrypt_key` (Serf) are read.
+/// A 32-digit token that is valid as both hex and base64 yields both keys, hex first. A byte order
+/// mark is skipped. Fails if the text contains no key. Error messages never include key material.
 Result<std::vector<Bytes>> parseKeys(std::string_view text);
 
 }  // namespace swimscope::base

@@ -9,14 +9,14 @@
 
 namespace swimscope::base {
 
-/// What somebody is told: a sentence for whoever says it in another language, which reads as its
-/// English wherever a text is wanted. Made of nothing but sentences, so that no English slips
-/// through as a text: `verbatim` makes one of what the system, a peer or a person said.
+/// A user-facing message that stores both a translatable Phrase and its English rendering, and
+/// converts implicitly to the English string. It can be built only from a Phrase, so untranslatable
+/// English cannot slip in. Use verbatim() for text from the system, a peer or the user.
 class LocalizedText {
 public:
     LocalizedText() noexcept;
     LocalizedText(Phrase source);
-    // Not inline, as those of a Sentence.
+    // Defined out of line to limit code size, as in Phrase.
     LocalizedText(const LocalizedText&);
     LocalizedText(LocalizedText&&) noexcept;
     LocalizedText& operator=(const LocalizedText&);

@@ -11,7 +11,8 @@ namespace swimscope::base {
 
 namespace {
 
-/// Less is not worth a system call, and twice as much would not come from the heap.
+/// Smaller sizes are not worth a system call, and malloc would serve twice this size from mmap
+/// instead of the heap.
 constexpr std::size_t kHeapStep = 1u << 16;
 
 }  // namespace
@@ -34,7 +35,8 @@ void growHeap(std::size_t bytes) {
         step = std::make_unique_for_overwrite<char[]>(kHeapStep);
         addresses.push_back(reinterpret_cast<std::uintptr_t>(step.get()));
     }
-    // Freeing gives pages back, so they are asked for after it. That changes no byte of them.
+    // Prefault after freeing, because freeing releases pages. Prefaulting does not modify their
+    // contents.
     steps.clear();
     for (const std::uintptr_t address : addresses) {
         prefault(reinterpret_cast<void*>(address), kHeapStep);

@@ -3,32 +3,34 @@
 #include <cstddef>
 #include <vector>
 
-/// Hints to the system for whoever takes in thousands of members at once, which is mostly a matter
-/// of touching memory. None of them changes a result, and each may do nothing. Any thread.
+/// Memory hints that speed up merging thousands of members at once, which is dominated by page
+/// faults and cache misses. The hints never affect results and may be no-ops. Thread-safe.
 namespace swimscope::base {
 
-/// Begins to bring what is at this address into the processor's cache. It need not be valid.
+/// Prefetches `address` into the CPU cache. The address does not have to be valid.
 inline void prefetch(const void* address) {
     __builtin_prefetch(address);
-    // Without it GCC finds that a function which only prefetches does nothing, and drops its calls.
+    // Prevents GCC from treating a prefetch-only function as side-effect free and removing its
+    // calls.
     asm volatile("");
 }
 
-/// These bytes are about to be written: their pages are asked for at once, not one by one.
+/// Faults in the pages of a range that is about to be written, using a single system call.
 void prefault(void* first, std::size_t bytes);
 
-/// As reserve, for a vector that is about to be filled to that size.
+/// Reserves and prefaults storage for a vector that is about to be filled to `size`.
 template <typename T>
 void reserveToFill(std::vector<T>& elements, std::size_t size) {
     elements.reserve(size);
     prefault(elements.data(), size * sizeof(T));
 }
 
-/// So many bytes are about to be allocated in small pieces. The GNU C library would grow the heap
-/// of any thread but the first by one page and one system call at a time.
+/// Grows the heap ahead of many small allocations totaling `bytes`. On threads other than the main
+/// thread, glibc would otherwise grow it by one page per system call.
 void growHeap(std::size_t bytes);
 
-/// Gives pages that hold only freed memory back to the system. For programs, not for the library.
+/// Returns free heap pages to the operating system. Intended for applications; the library must not
+/// call it.
 void trimHeap();
 
 }  // namespace swimscope::base

@@ -15,7 +15,8 @@ bool sameText(const char* a, const char* b) {
     return a == b || (a != nullptr && b != nullptr && std::strcmp(a, b) == 0);
 }
 
-/// Below ten a digit after the point tells something, above it does not; 1.0 is 1.
+/// Formats values below 10 with one decimal place and larger values with none. A trailing ".0" is
+/// omitted.
 std::string formatRounded(double value) {
     const double tenths = std::round(value * 10) / 10;
     const bool whole = tenths >= 10 || tenths == std::floor(tenths);
@@ -62,7 +63,7 @@ Phrase::Phrase(const char* singular, const char* pluralForm, std::uint64_t count
     for (const ArgumentView& argument : arguments) {
         stored.push_back(argument.toArgument());
     }
-    // A name that is empty would leave a hole; between quotation marks everybody sees it.
+    // Replace an empty argument with "(no name)", unless quotation marks already make it visible.
     for (const char* at = pluralForm; *at != '\0'; ++at) {
         if (*at == '{' && (at == pluralForm || at[-1] != '"')) {
             Argument& argument = stored[static_cast<std::size_t>(at[1] - '0')];

@@ -13,20 +13,20 @@
 #include "engine/base/ref.h"
 #include "engine/base/time.h"
 
-/// What the engine says to people, kept as a template and its arguments until it is shown, so that
-/// whoever shows it can say it in another language. The English template is the key of its
-/// translations: `tests/lint` finds every `sentence("...")`, `plural("...", "...")` and
-/// `counted(n, "...", "...")` and compares them with resources/translations.
+/// Translatable engine messages. A message is stored as a template with arguments, so that the
+/// front end can translate it when it is displayed. The English template is the translation key.
+/// The lint in `tests/lint` finds every `phrase("...")`, `plural("...", "...")` and `counted(n,
+/// "...", "...")` and compares them with resources/translations.
 namespace swimscope::base {
 
-/// Longer arguments are clipped: a peer's words do not flood a sentence.
+/// Longer arguments are truncated, so that text from a peer cannot flood a message.
 constexpr std::size_t kMaxArgumentBytes = 4096;
 
 struct Argument;
 class ArgumentView;
 
-/// An English text with {0} to {9}, as a literal. It does not compile unless it holds each of the
-/// `Count` placeholders and no other brace.
+/// An English string literal with placeholders {0} to {9}. Compilation fails unless it contains
+/// each of the `Count` placeholders and no other brace.
 template <std::size_t Count>
 class Template {
 public:
@@ -56,15 +56,15 @@ private:
     const char* m_text;
 };
 
-/// One thing said, as a value that its copies share. Empty: nothing is said.
-///
-/// Thousands of places say something, and most events carry a sentence. So that the compiler has
-/// only a call to make there, whatever makes, copies or ends one is not inline.
+/// A translatable message: an English template and its arguments. Copies share their data. A
+/// default-constructed Phrase is empty.
+/// Construction, copying and destruction are out of line to limit code size, because there are
+/// thousands of call sites.
 class Phrase {
 public:
     Phrase() noexcept;
-    /// `one` is the English for a count of 1, and `many` for others; both live as long as the
-    /// program.
+    /// `singular` is the English template for a count of 1, and `pluralForm` for all other counts.
+    /// Both must have static storage duration.
     Phrase(const char* singular, const char* pluralForm, std::uint64_t count,
            std::initializer_list<ArgumentView> arguments);
     Phrase(const Phrase&) noexcept;
@@ -76,12 +76,12 @@ public:
     bool empty() const { return !m_data; }
     std::string english() const;
 
-    /// The key of its translations: the English template, for several where there are two.
+    /// Returns the translation key: the English template, or its plural form if there are two.
     const char* key() const;
-    /// The template that English uses.
+    /// Returns the English template that matches count().
     const char* englishTemplate() const;
     bool isPlural() const;
-    /// What the form of the template depends on; without a meaning unless isPlural().
+    /// Returns the count that selects the plural form. Meaningful only if isPlural().
     std::uint64_t count() const;
     const std::vector<Argument>& arguments() const;
 
@@ -96,22 +96,23 @@ private:
 
 class LocalizedText;
 
-/// A name, a peer's words or a number, which no language changes; or a sentence, which it does. A
-/// sentence says of an empty one that it has no name, unless it quotes it.
+/// A Phrase argument: either untranslated text (a name, a number, text from a peer) or a nested
+/// Phrase. Empty text is rendered as "(no name)" unless its placeholder is quoted.
 struct Argument {
     std::string text;
     bool isEmptyText = false;
-    /// Counts when it is not empty.
+    /// Used instead of `text` if not empty.
     Phrase nested;
 
     bool operator==(const Argument&) const = default;
 };
 
-/// The same, borrowed until the sentence is made.
+/// Non-owning form of Argument, valid until the Phrase is constructed.
 class ArgumentView {
 public:
     ArgumentView(std::string_view text) : m_kind(Kind::Text), m_text(text) {}
-    /// A literal is English: make it a sentence, or a std::string when it is a word of the wire.
+    /// Deleted so that English literals cannot bypass translation. Pass a Phrase, or a std::string
+    /// for a protocol term.
     ArgumentView(const char*) = delete;
     ArgumentView(const Phrase& nested) : m_kind(Kind::Nested), m_nested(&nested) {}
     ArgumentView(const LocalizedText& text);
@@ -139,7 +140,8 @@ Phrase phrase(std::type_identity_t<Template<sizeof...(Arguments)>> text,
     return {text.text(), text.text(), 0, {ArgumentView(arguments)...}};
 }
 
-/// Two English forms, by `count`: "{0} still holds it", "{0} still hold it".
+/// Creates a phrase with singular and plural forms selected by `count`, such as "{0} is down" and
+/// "{0} are down".
 template <typename... Arguments>
 Phrase plural(std::uint64_t count, std::type_identity_t<Template<sizeof...(Arguments)>> singular,
               std::type_identity_t<Template<sizeof...(Arguments)>> pluralForm,
@@ -147,25 +149,25 @@ Phrase plural(std::uint64_t count, std::type_identity_t<Template<sizeof...(Argum
     return {singular.text(), pluralForm.text(), count, {ArgumentView(arguments)...}};
 }
 
-/// A counted noun: "{0} member", "{0} members", where {0} is the count.
+/// Creates a phrase such as "{0} member" or "{0} members", where {0} is the count.
 inline Phrase counted(std::uint64_t count, Template<1> singular, Template<1> pluralForm) {
     return plural(count, singular, pluralForm, count);
 }
 
-/// Words of a peer, of the system or of a person: said as they are in every language.
+/// Wraps text from a peer, the operating system or the user, which is never translated.
 Phrase verbatim(const std::string& text);
 
-/// "a", "a and b", "a, b and c", "a, b, c and 9 more"; empty when there are no names. `of` is how
-/// many there are in all, where `names` are only the first.
+/// Formats a list as "a", "a and b", "a, b and c" or "a, b, c and 9 more". Returns an empty phrase
+/// for an empty list. Pass `total` if `names` contains only the first entries.
 Phrase formatList(const std::vector<std::string>& names, std::size_t maxShown = 4,
                   std::size_t total = 0);
 Phrase formatList(std::vector<Phrase> items);
-/// "0.4 ms", "85 ms", "1.5 s", "12 s", "3 min".
+/// Formats a duration in a suitable unit: "0.4 ms", "85 ms", "1.5 s", "12 s", "3 min".
 Phrase formatDuration(Duration duration);
-/// "12.3 ms", whatever its length.
+/// Formats a duration in milliseconds regardless of its magnitude: "12.3 ms".
 Phrase formatMilliseconds(Duration duration);
 
-/// The lines, as a terminal and JSON want them.
+/// Renders each line in English, for terminal and JSON output.
 std::vector<std::string> english(const std::vector<Phrase>& lines);
 
 }  // namespace swimscope::base

@@ -39,7 +39,7 @@ std::uint64_t Random::below(std::uint64_t bound) {
     if (bound <= 1) {
         return 0;
     }
-    // Draws until one falls below the bound: no bias, and fewer than two draws on average.
+    // Rejection sampling is unbiased and takes fewer than two draws on average.
     const std::uint64_t mask = ~std::uint64_t{0} >> std::countl_zero(bound - 1);
     std::uint64_t value = next() & mask;
     while (value >= bound) {
@@ -55,7 +55,7 @@ double Random::unit() {
 void Random::fill(std::span<std::uint8_t> out) {
     std::uint64_t word = 0;
     for (std::size_t i = 0; i < out.size(); ++i) {
-        // Shifts instead of a memory copy: the same bytes on every byte order.
+        // Use shifts instead of memcpy so that the output does not depend on endianness.
         word = i % 8 == 0 ? next() : word >> 8;
         out[i] = static_cast<std::uint8_t>(word);
     }

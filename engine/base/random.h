@@ -6,20 +6,20 @@
 
 namespace swimscope::base {
 
-/// Seeded random numbers (xoshiro256**), the same on every compiler and library: the standard
-/// distributions differ, and a seed must reproduce a run byte for byte.
+/// Seeded pseudorandom generator (xoshiro256**). Avoids the standard distributions, which differ
+/// between libraries, so that a seed reproduces a run exactly on every platform.
 class Random {
 public:
     explicit Random(std::uint64_t seed);
 
     std::uint64_t next();
-    /// Uniform in [0, bound); 0 for bound 0.
+    /// Returns a uniform value in [0, bound), or 0 if `bound` is 0.
     std::uint64_t below(std::uint64_t bound);
-    /// Uniform in [0, 1).
+    /// Returns a uniform value in [0, 1).
     double unit();
     void fill(std::span<std::uint8_t> out);
 
-    /// Fisher-Yates.
+    /// Shuffles `items` in place (Fisher-Yates).
     template <typename T>
     void shuffle(std::span<T> items) {
         for (std::size_t i = items.size(); i > 1; --i) {

@@ -6,8 +6,8 @@
 
 namespace swimscope::base {
 
-/// Holds a value together with its copies, or nothing: a std::shared_ptr<const T> of half the size,
-/// for tables that have one in each row. Copies may be used by different threads.
+/// Nullable, reference-counted, copy-on-write pointer. Like std::shared_ptr<const T> but half the
+/// size, for tables that store one per row. Different copies may be used on different threads.
 template <typename T>
 class Ref {
 public:
@@ -39,14 +39,15 @@ public:
     const T& operator*() const { return m_storage->value; }
     const T* operator->() const { return &m_storage->value; }
     explicit operator bool() const { return m_storage != nullptr; }
-    /// For writing, when there is a value: what others hold too is copied first.
+    /// Returns a mutable reference, first copying the value if it is shared. The pointer must not
+    /// be null.
     T& edit() {
         if (m_storage->refCount.load(std::memory_order_acquire) > 1) {
             detach();
         }
         return m_storage->value;
     }
-    /// The very same one.
+    /// Compares identity, not value.
     bool operator==(const Ref&) const = default;
 
 private:
@@ -55,7 +56,7 @@ private:
         T value;
     };
 
-    // Both stay calls, or the code that copies and destroys a T would stand at every use.
+    // Not inlined, to avoid duplicating the copy and destruction code of T at every use.
     [[gnu::noinline]] void detach() { *this = make(m_storage->value); }
     [[gnu::noinline]] static void release(Storage* storage) {
         if (storage->refCount.fetch_sub(1, std::memory_order_acq_rel) == 1) {

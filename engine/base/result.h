@@ -8,12 +8,12 @@
 
 namespace swimscope::base {
 
-/// Why something did not work: one clear sentence for a person.
+/// A failure, described by one human-readable sentence.
 struct Error {
     LocalizedText text;
 };
 
-/// A value or the reason why there is none. Nothing throws on a peer's bytes.
+/// Either a value or an Error. Used instead of exceptions, so that input from peers never throws.
 template <typename T>
 class [[nodiscard]] Result {
 public:
@@ -26,21 +26,21 @@ public:
     T&& operator*() && { return std::get<0>(std::move(m_state)); }
     const T* operator->() const { return &std::get<0>(m_state); }
     T* operator->() { return &std::get<0>(m_state); }
-    /// Only when there is no value.
+    /// Returns the error message. Valid only if there is no value.
     const LocalizedText& error() const { return std::get<1>(m_state).text; }
 
 private:
     std::variant<T, Error> m_state;
 };
 
-/// Success, or the reason of a failure.
+/// Success or an Error, for operations that return no value.
 class [[nodiscard]] Status {
 public:
     Status() = default;
     Status(Error error) : m_error(std::move(error)) {}
 
     explicit operator bool() const { return !m_error.has_value(); }
-    /// Only when it failed.
+    /// Returns the error message. Valid only on failure.
     const LocalizedText& error() const { return m_error->text; }
 
 private:

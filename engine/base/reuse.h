@@ -5,10 +5,10 @@
 
 namespace swimscope::base {
 
-/// Storage for more elements than this is not kept for the next time.
+/// Largest capacity, in elements, that clearForReuse() retains.
 inline constexpr std::size_t kMaxRetainedCapacity = 256;
 
-/// Empties a vector that is filled again and again. What a rare crowd needed is given back.
+/// Clears a reusable vector, releasing its storage if a burst made it unusually large.
 template <typename T>
 void clearForReuse(std::vector<T>& elements) {
     if (elements.capacity() > kMaxRetainedCapacity) {

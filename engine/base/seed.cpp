@@ -17,7 +17,8 @@ std::string_view trimWhitespace(std::string_view text) {
     return text;
 }
 
-/// As a Chinese or Japanese keyboard types it: "\uff1a" for ":", "\uff0c" and "\u3001" for ",".
+/// Converts punctuation from Chinese and Japanese keyboards to ASCII: "\uff1a" to ":", and "\uff0c"
+/// and "\u3001" to ",".
 std::string normalizePunctuation(std::string text) {
     constexpr std::pair<std::string_view, char> kReplacements[] = {
         {"\uff1a", ':'}, {"\uff0c", ','}, {"\u3001", ','}, {"\uff1b", ';'}, {"\u3000", ' '}};
@@ -29,7 +30,8 @@ std::string normalizePunctuation(std::string text) {
     return text;
 }
 
-/// An address that this computer could have, but for the interface behind "%".
+/// Returns an error message if `host` is an IP address with a "%" interface suffix. Call after
+/// IpAddress::parse() has failed.
 std::optional<Phrase> unknownInterfaceError(std::string_view host) {
     const std::size_t percent = host.find('%');
     if (percent == std::string_view::npos || !IpAddress::parse(host.substr(0, percent))) {

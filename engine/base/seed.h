@@ -12,26 +12,27 @@
 
 namespace swimscope::base {
 
-/// Addresses as people type them, the same in every field and option.
+/// Parsers for user-entered addresses, shared by all input fields and command-line options.
 
-/// One by one what stands between blanks and commas. A text without any gives an empty one, which
-/// its reader refuses or fills in: whoever gives one wants something.
+/// Splits each text at whitespace, commas and semicolons. A text without an address yields one
+/// empty entry, which the caller rejects or replaces with a default.
 std::vector<std::string> splitAddresses(std::span<const std::string> texts);
 
-/// A seed as typed: `[name/]host[:port]` (protocol.md 6.1). The host is a name, an IPv4 address or
-/// an IPv6 address, which needs brackets only before a port and may say its interface.
+/// A seed address of the form `[name/]host[:port]` (protocol.md 6.1). The host is a host name, an
+/// IPv4 address or an IPv6 address. IPv6 needs brackets only before a port and may include an
+/// interface.
 struct Seed {
-    /// Hint before the slash; empty without one.
+    /// Node name before the slash, or empty if none was given.
     std::string name;
     std::string host;
     std::uint16_t port = 0;
-    /// There when the host is an IP literal.
+    /// Set if the host is an IP literal.
     std::optional<IpAddress> ip;
 };
 Result<Seed> parseSeed(std::string_view text, std::uint16_t defaultPort);
 
-/// Where no name will do: "IP:PORT", "IP", ":PORT" or "[IPv6]:PORT"; what is left out comes from
-/// `standard`.
+/// Parses "IP:PORT", "IP", ":PORT" or "[IPv6]:PORT". Host names are rejected. Omitted parts are
+/// taken from `defaults`.
 Result<Endpoint> parseIpPort(std::string_view text, const Endpoint& defaults);
 
 }  // namespace swimscope::base

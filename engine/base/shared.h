@@ -6,9 +6,9 @@
 
 namespace swimscope::base {
 
-/// A large value in little room, wherever many hold the same one or none at all: copies share it,
-/// and the one that T begins with takes no memory. Whoever changes it takes a copy, so it may be
-/// read by several threads.
+/// Compact storage for a large value that is often duplicated or default. Copies share the value,
+/// and a default-constructed T allocates nothing. Modification makes a copy, so several threads may
+/// read the value.
 template <typename T>
 class Shared {
 public:
@@ -22,7 +22,7 @@ public:
     const T* operator->() const { return &**this; }
     operator const T&() const { return **this; }
 
-    /// `change` is given a copy to change.
+    /// Calls `change` on a copy of the value and stores the result.
     template <typename Change>
     void modify(Change modify) {
         T value = **this;

@@ -7,10 +7,10 @@ namespace swimscope::base {
 
 namespace {
 
-/// No element makes more of its bytes: 64 out of 3.
+/// Upper bound on the expansion ratio: a 3-byte element produces at most 64 bytes.
 constexpr std::size_t kMaxExpansion = 22;
 
-/// A number of `width` bytes, the lowest first; nothing when the block ends before.
+/// Consumes a little-endian integer of `width` bytes. Returns nullopt if the block is truncated.
 std::optional<std::size_t> takeNumber(BytesView& block, std::size_t width) {
     if (block.size() < width) {
         return std::nullopt;
@@ -23,7 +23,7 @@ std::optional<std::size_t> takeNumber(BytesView& block, std::size_t width) {
     return number;
 }
 
-/// Bytes that stand in the block itself. Long ones have their length behind the tag.
+/// Decodes a literal element. Long literals store their length after the tag.
 bool takeLiteral(std::uint8_t tag, BytesView& block, std::size_t capacity, Bytes& out) {
     constexpr std::size_t kLong = 60;
     std::size_t length = tag >> 2;
@@ -43,7 +43,7 @@ bool takeLiteral(std::uint8_t tag, BytesView& block, std::size_t capacity, Bytes
     return true;
 }
 
-/// Bytes that came before, so far back; a copy may reach into itself.
+/// Decodes a back-reference element. The source range may overlap the bytes being written.
 bool takeCopy(std::uint8_t tag, BytesView& block, std::size_t capacity, Bytes& out) {
     const int kind = tag & 3;
     const std::size_t length = kind == 1 ? 4 + ((tag >> 2) & 7) : 1 + (tag >> 2);

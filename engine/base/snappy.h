@@ -7,8 +7,8 @@
 
 namespace swimscope::base {
 
-/// Inflates one block in snappy's format (google/snappy, format_description.txt). Nothing when it
-/// is damaged or would become longer than `most`.
+/// Decompresses one Snappy block (google/snappy, format_description.txt). Returns nullopt if the
+/// block is corrupt or the output would exceed `maxBytes`.
 std::optional<Bytes> snappyDecompress(BytesView block, std::size_t maxBytes);
 
 }  // namespace swimscope::base

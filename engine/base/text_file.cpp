@@ -16,7 +16,7 @@ namespace swimscope::base {
 namespace {
 
 constexpr std::size_t kChunkSize = 65536;
-/// So often, and so many milliseconds apart, somebody is looked for who writes to a pipe.
+/// Number of retries, and milliseconds between them, while waiting for a pipe to get a writer.
 constexpr int kPipeRetries = 300;
 constexpr int kPipeRetryMs = 10;
 
@@ -32,7 +32,7 @@ struct Descriptor {
     }
 };
 
-/// Scripts of other systems end their lines with a carriage return too.
+/// Returns true for printable UTF-8. Carriage returns are allowed for Windows line endings.
 bool isText(std::string text) {
     std::replace(text.begin(), text.end(), '\r', '\n');
     return isPrintableUtf8(asBytes(text));
@@ -60,7 +60,7 @@ Result<std::string> readFile(const std::string& path, std::size_t maxBytes) {
     const auto failure = [&path] {
         return Error{phrase("{0} cannot be read: {1}", path, std::string(std::strerror(errno)))};
     };
-    // Opened so, a pipe does not wait for somebody who may never write to it.
+    // O_NONBLOCK prevents open() from blocking on a pipe that has no writer.
     const Descriptor file{::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC)};
     if (file.number < 0) {
         return failure();

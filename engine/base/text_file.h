@@ -8,17 +8,15 @@
 
 namespace swimscope::base {
 
-/// What stands at a path in place of a file, as a sentence: a folder or a device, which may have no
-/// end. Nothing for files, pipes, and where there is nothing.
+/// Returns an error message if `path` is a directory or a device (which may never reach EOF).
+/// Returns nullopt for files, pipes and paths that do not exist.
 std::optional<Phrase> fileTypeError(const std::string& path);
 
-/// What a file holds that a person names; a pipe serves as well. A folder, a device, more than
-/// `most` bytes, and a pipe that nobody writes to for three seconds are errors of one sentence with
-/// the path.
+/// Reads a user-specified file or pipe. Fails for a directory, a device, more than `maxBytes`
+/// bytes, or a pipe that has no writer for three seconds. The error includes the path.
 Result<std::string> readFile(const std::string& path, std::size_t maxBytes);
 
-/// The same for what has to be text in UTF-8, such as a script. Anything else is refused by what it
-/// is, without a byte of it.
+/// Like readFile(), but requires printable UTF-8 text. The error does not quote the contents.
 Result<std::string> readTextFile(const std::string& path, std::size_t maxBytes);
 
 }  // namespace swimscope::base

@@ -6,8 +6,8 @@ namespace swimscope::base {
 
 using Duration = std::chrono::nanoseconds;
 
-/// The time line of a protocol machine. There is no now(): whoever drives a machine says what time
-/// it is, so the same code runs on real and on virtual time.
+/// Clock type for protocol state machines. It has no now(), because the driver passes the time with
+/// every input. The same code therefore runs in real and in virtual time.
 struct Clock {
     using duration = Duration;
     using rep = duration::rep;
@@ -16,7 +16,8 @@ struct Clock {
     static constexpr bool is_steady = true;
 };
 
-/// Monotonic; its epoch is the driver's choice and means nothing outside it.
+/// Monotonic time point. The driver chooses the epoch, so values from different drivers are not
+/// comparable.
 using Instant = Clock::time_point;
 
 inline double toMilliseconds(Duration duration) {

@@ -30,13 +30,14 @@ using namespace swimscope;
 
 namespace {
 
-/// Blocked before any thread is made, so that they arrive at the descriptor and nowhere else.
+/// Blocks the termination signals and returns a signalfd for them. Call this before starting any
+/// thread, so that all threads inherit the mask.
 int signalDescriptor() {
     sigset_t set;
     sigemptyset(&set);
     sigaddset(&set, SIGINT);
     sigaddset(&set, SIGTERM);
-    // The terminal is closed: the others are told that we go. Under nohup we stay.
+    // Leave gracefully when the terminal closes, unless SIGHUP is ignored, as under nohup.
     struct sigaction hangup {};
     if (sigaction(SIGHUP, nullptr, &hangup) == 0 && hangup.sa_handler != SIG_IGN) {
         sigaddset(&set, SIGHUP);
@@ -53,7 +54,8 @@ std::optional<std::string> keysInEnvironment() {
     return keys == nullptr ? std::nullopt : std::optional<std::string>(keys);
 }
 
-/// Beside the settings of the window, which knows the same.
+/// Returns the directory for unacknowledged leaves. The GUI uses the same one, next to its
+/// settings.
 std::string unackedLeaveDir() {
     const char* const settings = std::getenv("XDG_CONFIG_HOME");
     const char* const home = std::getenv("HOME");
@@ -63,7 +65,7 @@ std::string unackedLeaveDir() {
     return folder.empty() ? folder : folder + "/swimscope/unheard";
 }
 
-/// What a parser says instead of options: help, a version, or what is wrong.
+/// Prints the help, version or error text from a parser and returns its exit code.
 template <typename Parsed>
 int printParseResult(const Parsed& parsed) {
     std::fputs(parsed.output.c_str(), stdout);
@@ -121,16 +123,16 @@ int runPollSubcommand(Arguments arguments) {
                : printParseResult(parsed);
 }
 
-/// In bytes.
+/// Threshold in bytes for malloc to use mmap and to trim the heap.
 constexpr int kLargeBlock = 16 << 20;
 
 int node(Arguments arguments) {
 #ifdef M_ARENA_MAX
-    // The C library gives each thread memory of its own, and has it grow by one page at a time.
-    // Nearly all of ours is one thread's.
+    // Use one arena. Per-thread arenas grow a page at a time, and one thread makes nearly all
+    // allocations.
     mallopt(M_ARENA_MAX, 1);
-    // What a large table takes while it is read serves for what follows from it; the program
-    // gives back what is left.
+    // Keep large blocks on the heap, so that memory from decoding a large member list is reused.
+    // The program trims the heap itself.
     mallopt(M_MMAP_THRESHOLD, kLargeBlock);
     mallopt(M_TRIM_THRESHOLD, kLargeBlock);
 #endif
@@ -143,7 +145,7 @@ int node(Arguments arguments) {
                           : printParseResult(parsed);
 }
 
-/// In the order of cli::kSubcommands.
+/// Entry points in the order of kSubcommands.
 constexpr std::array<int (*)(Arguments), cli::kSubcommands.size()> kPrograms{
     runPollSubcommand<cli::PollSubcommand::Fetch>,
     runPollSubcommand<cli::PollSubcommand::Poll>,

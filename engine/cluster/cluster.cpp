@@ -37,7 +37,7 @@ MemberState toMemberState(swim::State state) {
     return MemberState::Dead;
 }
 
-/// In the storage that `member` has.
+/// Overwrites `member`, reusing its string buffers.
 void fillMember(const swim::Identity& identity, swim::State state, Member& member) {
     member.name = identity.name();
     member.address.clear();
@@ -54,7 +54,8 @@ OperationResult toOperationResult(const swim::CommandResult& result) {
 }  // namespace
 
 struct Cluster::Impl {
-    /// Takes an outcome from the member's thread to the program's.
+    /// Wraps a callback so that the result is passed from the background thread to the dispatching
+    /// thread.
     cluster::MemberThread::Done wrapCallback(Callback callback) {
         return [this, callback = std::move(callback)](const swim::CommandResult& result) {
             if (callback) {
@@ -69,7 +70,8 @@ struct Cluster::Impl {
                               : change.kind == Kind::Leave ? handlers.onLeave
                                                            : handlers.onUpdate;
         if (handler) {
-            // The handler may dispatch in its turn.
+            // Take ownership of the spare object, because the handler may call dispatch()
+            // recursively.
             auto reported = spareMember ? std::move(spareMember) : std::make_unique<Member>();
             fillMember(*change.identity, change.state, *reported);
             handler(*reported);
@@ -89,7 +91,7 @@ struct Cluster::Impl {
 
     const pid_t process = ::getpid();
     Config handlers;
-    /// What a handler was told last, for its storage.
+    /// The Member last passed to a handler, kept to reuse its buffers.
     std::unique_ptr<Member> spareMember;
     cluster::Inbox inbox;
     std::unique_ptr<cluster::MemberThread> member;
@@ -100,8 +102,8 @@ struct Cluster::Impl {
 Cluster::Cluster(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
 
 Cluster::~Cluster() {
-    // A forked child shares the sockets and their epoll with its parent, which closing them in
-    // order would leave deaf.
+    // Leak the state in a forked child. It shares the sockets and the epoll instance with its
+    // parent, so an orderly shutdown would stop the parent from receiving.
     if (m_impl->process != ::getpid()) {
         [[maybe_unused]] const Impl* leaked = m_impl.release();
     }
@@ -169,7 +171,7 @@ void Cluster::setMeta(std::string_view meta, Callback callback) {
 }
 
 bool Cluster::leave(std::chrono::nanoseconds timeout) {
-    // For the node 0 is no timeout at all.
+    // swim::Leave treats 0 as no timeout.
     timeout = std::max(timeout, std::chrono::nanoseconds(1));
     std::promise<bool> finished;
     m_impl->member->command(
@@ -191,7 +193,7 @@ void Cluster::stop() {
 
 bool Cluster::dispatch(std::chrono::nanoseconds timeout) {
     m_impl->inbox.wait(timeout);
-    // What handlers lead to comes with the next call, so that this one ends.
+    // Defer events that handlers generate to the next call, so that this call terminates.
     const std::size_t due = m_impl->inbox.size();
     for (std::size_t i = 0; i < due; ++i) {
         if (const auto item = m_impl->inbox.next()) {

@@ -8,93 +8,98 @@
 #include <string_view>
 #include <vector>
 
-/// Swimscope as a library: membership in a gossip cluster, as HashiCorp memberlist has it.
+/// Public API of the Swimscope library: gossip cluster membership compatible with HashiCorp
+/// memberlist.
 namespace swimscope {
 
-/// What is believed of a member.
+/// State of a member as known to the local node.
 enum class MemberState : std::uint8_t {
     Alive,
-    Suspect,  ///< it does not answer, and has some seconds to refute that before it counts as dead
-    Dead,     ///< it did not refute
-    Left,     ///< it said goodbye
+    Suspect,  ///< Failed a probe. Becomes Dead unless it refutes within a few seconds.
+    Dead,     ///< Did not refute a suspicion in time.
+    Left,     ///< Left the cluster gracefully.
 };
 
-/// One member, as this program knows it.
+/// Snapshot of one entry in the local member list.
 struct Member {
     std::string name;
-    /// Where it is reached: "10.0.0.1:7946", "[fd00::1]:7946".
+    /// Advertised address, such as "10.0.0.1:7946" or "[fd00::1]:7946".
     std::string address;
-    /// What it says about itself: up to 512 bytes of any kind.
+    /// Application metadata published by the member: up to 512 arbitrary bytes.
     std::string meta;
     MemberState state = MemberState::Alive;
 };
 
-/// What another program sent. memberlist carries the bytes alone, so a program that wants
-/// to know the sender's name puts it into them.
+/// A user message from another member. memberlist does not transmit the sender's name, so an
+/// application that needs it must include it in the payload.
 struct Message {
-    /// "IP:PORT" of the sender's socket. A stream comes from a port of its own, which is not that
-    /// of Member::address.
+    /// Source address as "IP:PORT". For TCP the port is ephemeral and differs from that of
+    /// Member::address.
     std::string from;
     std::string bytes;
-    /// It came by a stream, and not by gossip or as a datagram.
+    /// True if the message arrived over TCP, false if it arrived by gossip or in a UDP packet.
     bool reliable = false;
 };
 
-/// How a request ended.
+/// Result of an asynchronous Cluster operation.
 struct OperationResult {
     bool ok = false;
-    /// One English sentence for a log; control characters of a peer's are written as `\x1b`.
+    /// English description of the success or failure, safe to log. Control characters from peers
+    /// are escaped, as in `\x1b`.
     std::string text;
-    /// Of a ping, the time until its answer; of others, until they were done, where that is known.
+    /// Round-trip time for a ping, or time to completion for other operations. Zero if not
+    /// measured.
     std::chrono::nanoseconds elapsed{};
 };
 
-/// memberlist's settings for a network: how often others are pinged, how long an answer may take,
-/// how fast news spread. All members of a cluster should have the same.
+/// memberlist's timing presets (probe interval, timeouts and gossip rate) for different networks.
+/// All members of a cluster should use the same preset.
 enum class Timing : std::uint8_t { Lan, Wan, Local };
 
-/// What a program may choose about its member. What is left out is as memberlist has it.
+/// Configuration of the local node. Settings that are not listed here use memberlist's defaults.
 struct Config {
-    /// Unique in the cluster, at most 255 bytes; the host's name when it is empty.
+    /// Node name, unique in the cluster and at most 255 bytes. Defaults to the host name if empty.
     std::string name;
-    /// "IP:PORT", "IP" or ":PORT", for UDP and TCP. Port 0 takes one that is free.
+    /// Address to bind for UDP and TCP: "IP:PORT", "IP" or ":PORT". Port 0 selects a free port.
     std::string bind = "0.0.0.0:7946";
-    /// What others are told to dial, when that is not where we listen: "IP:PORT" or "IP".
+    /// Address advertised to peers, such as behind NAT: "IP:PORT" or "IP". If empty, it is derived
+    /// from the bind address.
     std::string advertise;
-    /// Members to begin with: "HOST:PORT", or "HOST" at the port that we listen on. Whenever nobody
-    /// else is alive they are asked, every few seconds, until one answers; so they may start later
-    /// than we do. They are asked in their order, and one that is silent takes ten seconds.
+    /// Members to join through: "HOST:PORT", or "HOST" to use the local bind port. While no peer is
+    /// alive, the join is retried every few seconds, so seeds may start after this node. Seeds are
+    /// tried in order, and an unresponsive one takes ten seconds to time out.
     std::vector<std::string> seeds;
-    /// What we say about ourselves: at most 512 bytes of any kind.
+    /// Initial metadata of the local node: at most 512 arbitrary bytes.
     std::string meta;
-    /// Clusters with different labels ignore each other; at most 255 bytes.
+    /// Cluster label, at most 255 bytes. Traffic with a different label is rejected.
     std::string label;
-    /// Gossip keys of 16, 24 or 32 bytes, in base64 or hexadecimal. The first one seals what we
-    /// send, and any of them opens what comes. Without keys nothing is encrypted.
+    /// Gossip encryption keys of 16, 24 or 32 bytes, in base64 or hexadecimal. The first key
+    /// encrypts, and all keys are tried for decryption. If empty, traffic is not encrypted.
     std::vector<std::string> keys;
     Timing timing = Timing::Lan;
-    /// What the program speaks on top of memberlist, where its kind numbers that: nobody is let in
-    /// whose number one of the others does not understand. Agents of Serf, Consul and Nomad take 4;
-    /// Serf's own speak 5, and take that too. Who leaves them is listed as failed, because Serf has
-    /// a goodbye of its own.
+    /// Version of the application protocol on top of memberlist (DelegateProtocolVersion). A join
+    /// is rejected if any member does not support it. Serf, Consul and Nomad agents accept 4;
+    /// standalone Serf agents use and also accept 5. These agents list a node that leaves as
+    /// failed, because Serf has its own leave intent.
     std::uint8_t delegateVersion = 0;
 
-    // Handlers. Each runs inside Cluster::run() or dispatch(), on the thread that called it, in the
-    // order in which things happened. It may call everything that Cluster has, and take its time.
+    // Event handlers. They run in event order inside Cluster::run() or dispatch(), on the calling
+    // thread. A handler may call any Cluster method and may block.
 
-    /// New, or back from dead or left. The first one is ourselves.
+    /// Called when a member joins, or rejoins after it died or left. The first call is for the
+    /// local node.
     std::function<void(const Member&)> onJoin;
-    /// Dead, or left.
+    /// Called when a member is declared dead or leaves. Member::state distinguishes the two.
     std::function<void(const Member&)> onLeave;
-    /// It says something else about itself.
+    /// Called when a member's metadata changes.
     std::function<void(const Member&)> onUpdate;
     std::function<void(const Message&)> onMessage;
-    /// What an operator should know, in one English sentence: no seed answers, somebody uses our
-    /// name, peers have another key. Fit for a log, as Outcome::text.
+    /// Called with an English message for the operator, such as unreachable seeds, a name conflict
+    /// or a key mismatch. The text is safe to log, like OperationResult::text.
     std::function<void(const std::string&)> onNotice;
 };
 
-/// A member of a cluster of memberlist programs, in C++ or Go.
+/// A member of a memberlist cluster. Interoperates with C++ and Go peers.
 ///
 ///     std::string error;
 ///     swimscope::Config config;
@@ -105,69 +110,75 @@ struct Config {
 ///         cluster->run();
 ///     }
 ///
-/// A thread of its own answers the others, so a handler that takes long makes nobody think that we
-/// are dead. Handlers never run on it: what there is to tell waits until run() or dispatch() is
-/// called. Up to 100,000 messages of 64 MiB in all wait, and what does not fit is counted and told
-/// to onNotice; of the changes of a member that nobody asked for in time, the last one is told.
+/// The protocol runs on a background thread, so a slow handler never causes peers to suspect this
+/// node. Handlers and callbacks never run on that thread; events are queued until run() or
+/// dispatch() is called. The queue holds up to 100,000 messages totaling 64 MiB. Further messages
+/// are dropped, and their count is reported to onNotice. If membership changes accumulate, only the
+/// latest change of each member is delivered.
 ///
-/// Every function may be called from any thread and from handlers, except that a cluster is
-/// destroyed by nobody who is inside one of its functions, and that only one thread at a time is in
-/// run() or dispatch(). Nothing throws but handlers, whose exceptions come out of run() or
-/// dispatch().
+/// All methods may be called from any thread and from handlers, with two exceptions: the object
+/// must not be destroyed while one of its methods is running, and only one thread at a time may be
+/// in run() or dispatch(). Methods do not throw, but exceptions from handlers propagate out of
+/// run() and dispatch().
 ///
-/// It belongs to the process that created it, so a daemon creates it after its fork(). A child may
-/// only destroy it, which does nothing there, and holds our port until it ends or calls exec().
+/// The object belongs to the process that created it, so a daemon must create it after fork(). A
+/// child process may only destroy it, which is a no-op. The child keeps the port open until it
+/// exits or calls exec().
 class Cluster {
 public:
     using Callback = std::function<void(const OperationResult&)>;
 
-    /// Binds its sockets and announces itself. Nothing, with one English sentence in `error`, when
-    /// a setting is wrong or the address is taken, or the system has no descriptor to spare.
+    /// Binds the sockets, starts the background thread and begins joining Config::seeds. Returns
+    /// null and stores an English message in `error` if the configuration is invalid, the address
+    /// is in use or file descriptors are exhausted.
     static std::unique_ptr<Cluster> create(Config config, std::string& error);
-    /// Ends without a word, so that the others find out by their pings; leave() tells them.
-    /// Of requests that are not done by then nobody hears.
+    /// Shuts down without leaving, so peers will mark this node as dead. Call leave() first for a
+    /// graceful exit. Pending callbacks are not invoked.
     ~Cluster();
 
     std::string name() const;
-    /// What others are told to dial.
+    /// Returns the advertised address as "IP:PORT".
     std::string address() const;
-    /// Who is alive or suspected, ourselves included, in order of name.
+    /// Returns the alive and suspect members, including the local node, sorted by name.
     std::vector<Member> members() const;
 
-    /// Asks these members once to let us in; done when one has answered. That our name is
-    /// taken there is told to onNotice. Config::seeds need no call.
+    /// Makes one attempt to join through `seeds`. Succeeds if at least one seed responds. A name
+    /// conflict is reported to onNotice. Config::seeds are joined automatically and need no call.
     void join(std::vector<std::string> seeds, Callback callback = {});
-    /// Gossips the bytes: they go to a few members at random, and nobody passes them on but
-    /// programs that choose to, as the example message_channel does. About 1,390 bytes fit, fewer
-    /// with a label or keys. Done when they were sent as often as memberlist sends them, a second
-    /// or so. While we know nobody else they wait; of more than 64 MiB the oldest fail.
+    /// Gossips `bytes` to a few random members. Receivers do not relay them unless their
+    /// application does, as in the message_channel example. The limit is about 1,390 bytes, less
+    /// with a label or encryption. Completes after memberlist's retransmit limit is reached,
+    /// typically in about a second. Broadcasts are queued while there are no peers; beyond 64 MiB,
+    /// the oldest ones fail.
     void broadcast(std::string_view bytes, Callback callback = {});
-    /// Up to 20 MiB to one member by a stream of its own. Done when the member has read them.
-    /// An empty message is told to nobody there, as in memberlist.
+    /// Sends up to 20 MiB to the named member over a new TCP connection. Completes when the member
+    /// has read the data. As in memberlist, the receiver discards an empty message.
     void send(std::string_view member, std::string_view bytes, Callback callback = {});
-    /// One datagram to one member. Nobody learns whether it arrives.
+    /// Sends one UDP packet to the named member. Success does not confirm delivery.
     void sendBestEffort(std::string_view member, std::string_view bytes, Callback callback = {});
-    /// Whether a member answers, and how long that takes.
+    /// Pings the named member. On success, OperationResult::elapsed is the round-trip time.
     void ping(std::string_view member, Callback callback);
-    /// Says something else about ourselves: at most 512 bytes.
+    /// Replaces the local node's metadata and gossips the update. Fails if `meta` exceeds 512
+    /// bytes.
     void setMeta(std::string_view meta, Callback callback = {});
-    /// Tells the others that we go, and waits until that was gossiped as often as memberlist does,
-    /// which nobody confirms. False when `timeout` is over first. A member that has left comes back
-    /// only by another create().
+    /// Leaves the cluster gracefully. Blocks until the leave message has reached its retransmit
+    /// limit; peers do not acknowledge it. Returns false if `timeout` expires first. To rejoin
+    /// afterward, create a new Cluster.
     bool leave(std::chrono::nanoseconds timeout = std::chrono::seconds(5));
 
-    /// Runs handlers until stop().
+    /// Blocks and dispatches handlers on the calling thread until stop() is called.
     void run();
-    /// Makes run() return, or the next one. May be called from a signal handler.
+    /// Makes the current or next call of run() return. Async-signal-safe.
     void stop();
-    /// Waits until there is something to tell, but not longer than `wait`, and runs the handlers
-    /// that are due. True when there were any.
+    /// Waits up to `timeout` for events, then runs the pending handlers and callbacks on the
+    /// calling thread. Does not wait by default. Returns true if there were any events.
     bool dispatch(std::chrono::nanoseconds timeout = {});
-    /// Readable whenever dispatch() has something to do: for epoll, Asio, Qt or any other loop,
-    /// which calls dispatch() then. Not to be read or closed.
+    /// Returns a file descriptor that is readable while events are pending. Watch it with epoll,
+    /// Asio, Qt or another event loop, and call dispatch() when it is readable. Do not read or
+    /// close it.
     int fd() const;
-    /// Runs `work` each time the interval is over, as a handler. One that comes late is not made up
-    /// for.
+    /// Runs `work` periodically inside run() or dispatch(), like a handler. Missed intervals are
+    /// skipped.
     void every(std::chrono::nanoseconds interval, std::function<void()> work);
 
 private:

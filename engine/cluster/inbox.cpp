@@ -17,8 +17,8 @@ namespace swimscope::cluster {
 
 namespace {
 
-/// What a program that has heard of neither is to hear of two changes of one member, the second of
-/// which is the newer; nothing when they cancel each other.
+/// Merges two undelivered changes of one member, where `last` is the newer. Returns nullopt if they
+/// cancel out.
 std::optional<MemberChange::Kind> mergeKinds(MemberChange::Kind first, MemberChange::Kind last) {
     using Kind = MemberChange::Kind;
     const bool wasMember = first != Kind::Join;
@@ -148,7 +148,7 @@ void Inbox::wait(base::Duration timeout) const {
 
 void Inbox::wake() const {
     const std::uint64_t increment = 1;
-    // It fails only when it is readable already.
+    // The write can only fail if the eventfd is already readable.
     [[maybe_unused]] const auto written = ::write(m_fd, &increment, sizeof increment);
 }
 

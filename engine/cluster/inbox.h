@@ -15,7 +15,7 @@
 
 namespace swimscope::cluster {
 
-/// What became of a member, as a program counts: there, gone, or different.
+/// A membership change to deliver to the application: join, leave or update.
 struct MemberChange {
     enum class Kind : std::uint8_t { Join, Leave, Update };
     swim::IdentityRef identity;
@@ -23,14 +23,14 @@ struct MemberChange {
     Kind kind = Kind::Update;
 };
 
-/// What an operator should know, in one sentence.
+/// A one-sentence message for the operator.
 struct Notice {
     std::string text;
 };
 
-/// What waits for a program until it asks, and the descriptor that says so. Bounded (limits.h): of
-/// messages and notices the newest are dropped, and of changes that pile up the last one of each
-/// member is kept. Every function may be called from any thread.
+/// Thread-safe queue of events for the application, with an eventfd that signals pending items. The
+/// queue is bounded (see limits.h): new messages and notices are dropped when it is full, and
+/// accumulated changes are merged to one per member.
 class Inbox {
 public:
     using Work = std::function<void()>;
@@ -41,35 +41,35 @@ public:
     Inbox(const Inbox&) = delete;
     Inbox& operator=(const Inbox&) = delete;
 
-    /// False when this computer has no descriptor to spare.
+    /// Returns false if the eventfd could not be created.
     bool isValid() const { return m_fd >= 0; }
     void put(Item item);
-    /// The same for several at once, in their order; leaves `items` empty.
+    /// Appends several items in order under one lock, and clears `items`.
     void put(std::vector<Item>& items);
-    /// A Change for each of them.
+    /// Appends a join for each member in the batch.
     void put(swim::JoinedBatch arrived);
-    /// The oldest one; nothing when none waits.
+    /// Removes and returns the oldest item, or nullopt if the queue is empty.
     std::optional<Item> next();
     std::size_t size() const;
-    /// Until something waits, or somebody wakes us, or the time is over.
+    /// Blocks until an item is pending, wake() is called or `timeout` expires.
     void wait(base::Duration timeout) const;
-    /// Ends a wait. Safe in a signal handler.
+    /// Interrupts wait(). Async-signal-safe.
     void wake() const;
-    /// Takes a wake-up back, unless something waits.
+    /// Resets the eventfd unless items are pending.
     void clearWakeup();
-    /// Readable while something waits.
+    /// Returns the eventfd, which is readable while items are pending.
     int fd() const { return m_fd; }
 
 private:
     template <typename T>
     struct Entry {
         T value;
-        /// Rises with every item.
+        /// Increases with every item, to preserve order across the queues.
         std::uint64_t sequence = 0;
     };
 
     void add(Item item);
-    /// `first`: nothing waited before.
+    /// Merges changes if needed, and signals the eventfd if the queue `wasEmpty`.
     void afterAdd(bool wasEmpty);
     bool hasCapacityFor(const Item& item) const;
     void updateCounters(const Item& item, bool afterAdd);
@@ -80,19 +80,19 @@ private:
 
     const int m_fd;
     mutable std::mutex m_mutex;
-    /// Who arrived when nothing waited, as the node told it: they come before all else, from the
-    /// back.
+    /// A batch of joins that arrived while the queue was empty, in reverse order. Delivered before
+    /// all other items.
     std::vector<swim::Member> m_bulkJoins;
-    // Apart, because of changes a hundred thousand may wait, and they are small.
+    // Changes are stored separately because they are small and up to 100,000 may be pending.
     std::vector<Entry<MemberChange>> m_changes;
-    /// So many at the front of m_changes were taken; never all of them.
+    /// Number of consumed entries at the front of m_changes. Less than its size unless it is empty.
     std::size_t m_taken = 0;
     std::deque<Entry<Item>> m_otherItems;
     std::uint64_t m_lastSequence = 0;
     std::size_t m_messages = 0;
     std::size_t m_messageBytes = 0;
     std::size_t m_notices = 0;
-    /// When so many wait they are merged.
+    /// Number of pending changes above which they are merged.
     std::size_t m_mergeThreshold;
     std::uint64_t m_dropped = 0;
 };

@@ -14,8 +14,8 @@ namespace swimscope::cluster {
 
 namespace {
 
-/// Keeps the program's signals away from the thread that is made meanwhile: they belong to the
-/// threads that the program knows.
+/// Blocks all signals while in scope. A thread created meanwhile inherits the mask, so signals go
+/// only to the application's threads.
 class SignalBlocker {
 public:
     SignalBlocker() {
@@ -36,7 +36,7 @@ std::uint64_t randomSeed() {
     return std::uint64_t{device()} << 32 | device();
 }
 
-/// What an operator should know of an event; "" for most.
+/// Formats the operator warning for an event. Returns an empty string for events that need none.
 struct WarningFormatter {
     std::string operator()(const swim::Conflict& event) const {
         const std::string name(event.existing.name());
@@ -75,7 +75,7 @@ base::Result<std::unique_ptr<MemberThread>> MemberThread::start(Config config, I
         member->run();
         return member;
     } catch (const std::runtime_error& error) {
-        // The system has no descriptor, no thread or no chance to spare.
+        // A file descriptor, thread or entropy source is unavailable.
         return base::Error{base::verbatim(error.what())};
     }
 }
@@ -161,7 +161,8 @@ void MemberThread::every(base::Duration interval, std::function<void()> work) {
     });
 }
 
-/// The next interval begins when the program takes the work, so that it never piles up.
+/// The next interval starts only when the application runs the work, so invocations never
+/// accumulate.
 void MemberThread::scheduleRepeating(base::Duration interval,
                                      const std::shared_ptr<std::function<void()>>& work) {
     m_loop.after(interval, [this, interval, work] {
@@ -180,7 +181,7 @@ void MemberThread::submit(swim::Command command, Done done) {
 
 void MemberThread::drain() {
     m_node->takeEvents(m_events);
-    // Handling one may lead back here.
+    // Move the events out first, because handling one may re-enter drain().
     auto events = std::exchange(m_events, {});
     for (swim::Event& event : events) {
         handleEvent(event);
@@ -271,7 +272,7 @@ void MemberThread::handleSeedResult(const swim::CommandResult& result) {
         }
         return;
     }
-    // Whoever is its own and only seed begins a cluster, and that is no trouble.
+    // A node whose only seed is itself is bootstrapping a cluster, which is not an error.
     if (!result.ok && m_lastSeedError != result.text.text()) {
         m_lastSeedError = result.text;
         const bool isVersionError =

@@ -19,22 +19,23 @@
 
 namespace swimscope::cluster {
 
-/// A member on a thread of its own. It puts into the inbox what the program has a handler for, and
-/// asks the seeds whenever nobody else is alive. The public functions are for any other thread. It
-/// is one class because all the rest runs on the member's thread, in the order in which things
-/// happen.
+/// Runs a swim::Node on a background thread. Queues the events that the application has handlers
+/// for, and rejoins the seeds whenever no peer is alive. The public methods are meant to be called
+/// from other threads. Kept as one class because everything else runs in event order on the
+/// background thread.
 class MemberThread {
 public:
-    /// Runs on the member's thread.
+    /// Completion callback, invoked on the background thread.
     using Done = std::function<void(const swim::CommandResult&)>;
 
-    /// Binds, and begins. The inbox outlives it.
+    /// Binds the sockets and starts the thread. `inbox` must outlive the returned object.
     static base::Result<std::unique_ptr<MemberThread>> start(Config config, Inbox& inbox);
     ~MemberThread();
 
     const std::string& name() const { return m_config.name; }
     const base::Endpoint& address() const { return m_address; }
-    /// Alive or suspect, in order of name.
+    /// Returns the alive and suspect members, sorted by name. Blocks until the background thread
+    /// responds.
     std::vector<swim::Member> liveMembers();
     void command(swim::Command command, Done done);
     void setMeta(std::string meta, Done done);
@@ -49,7 +50,7 @@ private:
     MemberThread(Config config, Inbox& inbox);
     base::Status bind(Settings settings);
     void run();
-    /// On the member's thread, while the caller waits for the answer.
+    /// Runs `function` on the background thread and waits for its result.
     template <typename Function>
     auto invokeBlocking(Function function) {
         std::promise<decltype(function())> promise;
@@ -57,7 +58,7 @@ private:
         return promise.get_future().get();
     }
 
-    // On the member's thread.
+    // The following methods run on the background thread.
     void submit(swim::Command command, Done done);
     void drain();
     void scheduleRepeating(base::Duration interval,
@@ -65,7 +66,7 @@ private:
     void joinSeedsIfAlone();
     void handleSeedResult(const swim::CommandResult& result);
     void handleEvent(swim::Event& event);
-    /// Goes into the inbox with others, before drain() ends.
+    /// Adds an item to the batch, which is flushed to the inbox before drain() returns.
     void enqueue(Inbox::Item item);
     void completeCommand(const swim::CommandResult& result);
     void enqueue(MemberChange::Kind kind, const std::function<void(const Member&)>& handler,
@@ -83,12 +84,12 @@ private:
     std::vector<Inbox::Item> m_batch;
     std::map<swim::CommandId, Done> m_callbacks;
     swim::CommandId m_lastId = 0;
-    /// Seeds are being asked, or will be.
+    /// True while a seed join is in progress or scheduled.
     bool m_joiningSeeds = false;
     base::Duration m_backoff = kSeedBackoffMin;
-    /// Why no seed answers, as it was told.
+    /// The last seed error that was reported, used to suppress repeats.
     std::string m_lastSeedError;
-    /// By kind of event: until then no more is told of what is wrong with peers.
+    /// Maps an event type index to the time until which warnings of that type are suppressed.
     std::map<std::size_t, base::Instant> m_suppressUntil;
     std::thread m_thread;
 };

@@ -1,13 +1,13 @@
 #pragma once
 
-/// The second door, for a program that has a transport or questions to answer of its own; with only
-/// a loop of its own, Cluster::fd() and dispatch() do.
+/// Low-level API for applications that need their own transport or delegate. To integrate with an
+/// existing event loop, Cluster::fd() and dispatch() are sufficient.
 ///
-/// - `swim::Node` is a member as a value: it takes what came in with the time, and gives back what
-///   to send, what happened, and when it wants to be woken (io/state_machine.h);
-/// - `swim::Delegate` is what it asks its application, as memberlist's delegates are;
-/// - `swim::BroadcastQueue` keeps a delegate's broadcasts, as memberlist's TransmitLimitedQueue;
-/// - `net::Driver` drives it on sockets, and `io::MemoryNetwork` in memory and virtual time.
+/// - `swim::Node` is the sans-I/O protocol state machine (io/state_machine.h). It takes
+///   timestamped input and returns actions, events and its next deadline.
+/// - `swim::Delegate` provides the application callbacks, like memberlist's delegates.
+/// - `swim::BroadcastQueue` queues a delegate's broadcasts, like memberlist's TransmitLimitedQueue.
+/// - `net::Driver` runs a node on sockets, and `io::MemoryNetwork` runs it in virtual time.
 #include "engine/io/memory_network.h"
 #include "engine/net/driver.h"
 #include "engine/swim/delegate.h"

@@ -11,22 +11,22 @@
 
 namespace swimscope::cluster {
 
-/// A Config, read and found usable.
+/// A parsed and validated Config.
 struct Settings {
-    /// All but its addresses, which are known when the sockets are bound.
+    /// Node options, except for the addresses, which are set after the sockets are bound.
     swim::Options options;
     wire::Security security;
     base::Endpoint bind;
-    /// Port 0 means the bound port.
+    /// Advertised address, if configured. Port 0 means the bound port.
     std::optional<base::Endpoint> advertise;
-    /// The first seed that is written as an address.
+    /// The first seed that is an IP literal, used to choose the local address to advertise.
     std::optional<base::IpAddress> routeHint;
 };
 
-/// Checks all that can be checked without the network.
+/// Parses `config` and validates everything that does not require the network.
 base::Result<Settings> parseConfig(const Config& config);
 
-/// Nothing when it fits an announcement.
+/// Fails if `meta` is too large for an alive message.
 base::Status checkMeta(std::string_view meta);
 
 }  // namespace swimscope::cluster

@@ -25,13 +25,14 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// The table of an observer that has not answered for so long is not worth its memory.
+/// An observer's member view is discarded when it has not responded for this long.
 constexpr base::Duration kStaleViewRetention = 10min;
-/// Rings are read again after this.
+/// Minimum interval between two decodings of the hash rings.
 constexpr base::Duration kRingRefreshInterval = 1s;
-/// Who answered under our own name is there for so long.
+/// A conflict over the local node's name is reported for this long after the other node responded.
 constexpr base::Duration kNameConflictTtl = 5s;
-/// Without a new event, what depends on time alone is looked at again after this.
+/// Without new events, the status is reevaluated after this interval to update time-dependent
+/// results.
 constexpr base::Duration kReevaluateInterval = 1s;
 
 MemberTracker::Topology classifyTopology(const Partitions& partitions) {
@@ -46,7 +47,7 @@ struct Analyzer::Impl {
     ViewMatrix matrix;
     ReachabilityTracker reachability;
     SerfLists serf;
-    /// By the last member that told them: all hold the same in a moment.
+    /// Taken from the node that last reported them, because all nodes converge quickly.
     RingMembership rings;
     std::optional<base::Instant> ringsReadAt;
     std::vector<apps::UndecodedPart> undecodedRingParts;
@@ -60,16 +61,16 @@ struct Analyzer::Impl {
     FindingTracker findingTracker;
     std::string self;
     StaleSelfEntries staleSelfEntries;
-    /// Where others hold our own name to be, and when somebody answered under it last.
+    /// Address of another node that uses the local node's name, and when that node last responded.
     base::Endpoint nameHolder;
     std::optional<base::Instant> nameConflictSeenAt;
-    /// Members were asked in vain to ping us.
+    /// True if nodes were asked to ping this host and no ping arrived.
     bool inboundUdpBlocked = false;
     MemberTracker::Topology topology = MemberTracker::Topology::Connected;
 
     bool dirty = false;
-    /// The last time in which things could begin without being seen: until everybody was asked
-    /// once, and while nobody answered.
+    /// The latest period in which changes could go unobserved: before the first complete poll
+    /// round, or while no node responded.
     struct {
         base::Instant from = base::Instant::max();
         base::Instant until{};
@@ -90,8 +91,8 @@ struct Analyzer::Impl {
         reachability.handleFetchFailure(now, named);
     }
     void handle(base::Instant, const poller::PollProgress& event) { cadence.handleProgress(event); }
-    /// Our own node tells its table again and again, and rounds follow each other: of these only
-    /// what is another one afterwards is news.
+    /// Returns true for periodic events: poll progress and the local member list. They require an
+    /// evaluation only if changeStamp() changes.
     bool isPeriodic(const poller::PollerEvent& event) const {
         const auto* answered = std::get_if<poller::FetchSucceeded>(&event);
         return std::holds_alternative<poller::PollProgress>(event) ||
@@ -123,7 +124,7 @@ struct Analyzer::Impl {
     template <typename Other>
     void handle(base::Instant, const Other&) {}
 
-    /// It may lie before the clock of this run began.
+    /// Converts a wall-clock time. The result may precede the start of this run's clock.
     base::Instant toInstant(std::chrono::system_clock::time_point wall) const {
         return wallInstant - std::chrono::duration_cast<base::Duration>(wallTime - wall);
     }
@@ -146,7 +147,7 @@ void Analyzer::Impl::handle(base::Instant, const poller::FetchSucceeded& event) 
         return;
     }
     const poller::MemberView& view = *event.view;
-    // That our own node is there says nothing of the network.
+    // A response from the local node does not show that the network works.
     if (self.empty() || view.observer != self) {
         reachability.handleView(view);
         names.handleView(view);
@@ -155,7 +156,8 @@ void Analyzer::Impl::handle(base::Instant, const poller::FetchSucceeded& event) 
         return;
     }
     suspicions.handleView(matrix, view);
-    // The rings of Loki and the like are large, and all members hold the same.
+    // The hash rings of Loki and similar products are large and identical on all nodes, so decode
+    // them rarely.
     const bool knownRings =
         view.tcpOnly && ringsReadAt && view.receivedAt < *ringsReadAt + kRingRefreshInterval;
     const apps::UserState state =
@@ -180,19 +182,19 @@ void Analyzer::Impl::handle(base::Instant, const poller::FetchSucceeded& event) 
     }
 }
 
-/// Whoever is back has refuted what stood against it. Those who are new wait for the node's table,
-/// so that thousands are judged once and not with every packet.
+/// Treats each rejoin as a refutation. New nodes are evaluated when the local member list arrives,
+/// so thousands of joins cause one evaluation instead of one per packet.
 void Analyzer::Impl::handleJoins(std::span<const swim::Member> members) {
     for (const swim::Member& member : members) {
         dirty = suspicions.refute(member.name(), member.incarnation) || dirty;
     }
 }
 
-/// A probe of our own node is a ping of ours like a watcher's: who was reached by others or by
-/// stream has not answered that. It is news unless all were answered before.
+/// Records a probe by the local node like a ping by the poller. An indirect or TCP ack counts as a
+/// lost UDP ping. An ack requires an evaluation only if the node is new or had lost pings.
 void Analyzer::Impl::handleProbeAck(base::Instant now, const swim::ProbeAnswered& answered) {
     if (answered.node == self) {
-        // Nobody pings itself.
+        // A node never probes itself, so this ack comes from another node with the same name.
         if (nameHolder != base::Endpoint{}) {
             nameConflictSeenAt = now;
             dirty = true;
@@ -224,8 +226,8 @@ void Analyzer::Impl::handleLostProbe(base::Instant now, const std::string& node,
     dirty = true;
 }
 
-/// Answers of before this are history. Where nobody looks again by itself, what was read together
-/// stands together.
+/// Returns the time before which responses are stale. Without periodic polling, it is relative to
+/// the newest response.
 base::Instant Analyzer::Impl::freshnessCutoff(base::Instant now) const {
     if (const auto timeout = cadence.staleAfter()) {
         return std::max(now - *timeout, cadence.awakeSince());
@@ -259,8 +261,8 @@ void Analyzer::Impl::updateResponders(base::Instant now) {
     }
     dropDuplicateViews();
     const auto localColumn = self.empty() ? std::nullopt : matrix.findObserver(self);
-    // When nobody else can be reached, our own node sees its own network fail, and no deaths; and
-    // while it knows nobody, it cannot miss anybody.
+    // If no peer is reachable, the local node's view reflects a local network failure rather than
+    // node failures. A view without peers provides no evidence either.
     if (localColumn) {
         const bool hasPeers = matrix.view(*localColumn)->rows.size() > 1;
         matrix.setResponding(*localColumn,
@@ -268,7 +270,7 @@ void Analyzer::Impl::updateResponders(base::Instant now) {
     }
 }
 
-/// An answer that nobody could name, from where a member answers whom we know, is that member's.
+/// Drops the views of unidentified observers if a known node responds at the same address.
 void Analyzer::Impl::dropDuplicateViews() {
     std::set<base::Endpoint> named;
     std::vector<base::Endpoint> unnamed;
@@ -314,7 +316,7 @@ void Analyzer::Impl::pruneStaleState(base::Instant now) {
     if (!expired.empty()) {
         matrix.removeMembers(expired);
         for (const std::string& name : expired) {
-            // Somebody's last table may still list it.
+            // Another observer's last member list may still include the node.
             if (!matrix.findMember(name)) {
                 reachability.remove(name);
                 tracker.remove(name);
@@ -385,7 +387,7 @@ std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snap
     return all;
 }
 
-/// What rests on names alone is found by their addresses.
+/// Adds the node addresses as evidence to a finding that has none.
 void Analyzer::Impl::addAddressEvidence(const ClusterSnapshot& snapshot, Finding& finding) {
     for (const std::string& name : finding.nodes) {
         const auto member = snapshot.matrix().findMember(name);
@@ -415,7 +417,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     std::optional<ClusterSnapshot> current(std::in_place, now, matrix, tracker, reachability,
                                            cadence);
     std::optional<Partitions> groups(std::in_place, *current);
-    // Who is apart from whom decides what is disputed, and nothing else.
+    // The topology affects only which verdicts are disputed, so one more pass is enough.
     if (const MemberTracker::Topology found = classifyTopology(*groups); found != topology) {
         topology = found;
         updateVerdicts();
@@ -544,7 +546,7 @@ void Analyzer::handleLocalLeave(std::string_view address) {
         m_impl->tracker.remove(name);
     }
     if (row && !reported) {
-        // Nobody ever knew us.
+        // No peer ever listed the local node.
         m_impl->matrix.removeMembers({name});
     }
     setLocalName({});
@@ -623,7 +625,7 @@ void Analyzer::restore(base::Instant now, const std::vector<SavedMember>& member
     for (const SavedMember& member : members) {
         NodeEvaluation status;
         status.nodeVerdict.verdict = member.verdict;
-        // Whoever was alive may have been away since: nobody was there to see.
+        // A node that was alive may have been down between the runs, so its uptime restarts now.
         const bool wasAlive = member.verdict == Verdict::Alive;
         status.since = wasAlive ? now : m_impl->toInstant(member.since);
         status.sinceIsUpperBound = wasAlive || member.sinceIsUpperBound;

@@ -15,40 +15,40 @@
 
 namespace swimscope::diagnosis {
 
-/// What is kept of a member from one start of the program to the next: no keys, no payloads.
+/// The state of a member that is saved between runs. It contains no keys or payloads.
 struct SavedMember {
     std::string name;
     base::Endpoint address;
     Verdict verdict = Verdict::Unknown;
-    /// Since when it was so, and when it was last confirmed.
+    /// When the verdict began, and when it was last confirmed.
     std::chrono::system_clock::time_point since;
     std::chrono::system_clock::time_point confirmed;
-    /// As MemberStatus::sinceIsUpperBound.
+    /// See MemberStatus::sinceIsUpperBound().
     bool sinceIsUpperBound = false;
 
     bool operator==(const SavedMember&) const = default;
 };
 
-/// A node of this computer's that ended while nobody could hear its goodbye. The others see it
-/// fail, and it is nobody's death.
+/// A local node that exited while no peer could receive its leave message. Peers report it as
+/// failed, but it is not a real failure.
 struct UnconfirmedLeave {
-    /// It is gone `since` it ended.
+    /// The local node. Its `since` is the time at which it exited.
     SavedMember node;
-    /// Who was with it: by them its cluster is known again.
+    /// The node's peers at the time, used to recognize the cluster later.
     std::vector<SavedMember> peers;
 
     bool operator==(const UnconfirmedLeave&) const = default;
 };
 
-/// Everything that is known of one cluster, in one place. It hears what a watcher and our own node
-/// tell, remembers of each fact from whom and since when, and concludes: a verdict about every
-/// member and what is wrong with the cluster. Nothing downstream works these out again.
+/// Analyzes one cluster. It consumes events from the poller and the local node, records the source
+/// and time of each fact, and derives a verdict for every member and the findings. Higher layers
+/// use these results and never recompute them.
 ///
-/// Only the present votes: who answered in the current round of looking, or so lately that it
-/// would have been asked again. What is older is kept and dated, and never votes.
+/// Only responding observers count toward a verdict: those that responded in the current poll
+/// round, or so recently that no new poll is overdue. Older data is kept with its timestamp but
+/// does not count.
 ///
-/// Pure: no clock, no thread, no chance. The same events at the same instants give the same
-/// conclusions. `now` never goes backwards.
+/// The class is deterministic and uses no clock, thread or randomness. `now` must never decrease.
 class Analyzer {
 public:
     Analyzer();
@@ -56,46 +56,54 @@ public:
     Analyzer(const Analyzer&) = delete;
     Analyzer& operator=(const Analyzer&) = delete;
 
-    /// False: nothing new follows from it, nor from what was heard before.
+    /// Processes a poller event. Returns true if this or an earlier event requires a new
+    /// evaluation.
     bool handle(base::Instant now, const poller::PollerEvent& event);
-    /// What our own node tells when we have joined. Its table comes as an Answered of its own name.
+    /// Processes an event of the local node in Join mode. The local member list arrives separately,
+    /// as a poller event under the local node's name.
     bool handle(base::Instant now, const swim::Event& event);
-    /// Our own node's name; "" when we have not joined. It is never a finding.
+    /// Sets the name of the local node, or an empty string if not joined. The local node is never
+    /// reported as faulty.
     void setLocalName(std::string name);
-    /// Our node is gone; `address` is where it was read. Whoever else has its name is not blamed
-    /// for anything that it did.
+    /// Removes the local node, which had `address`, after it has shut down. Another node with the
+    /// same name does not inherit its history.
     void handleLocalLeave(std::string_view address);
-    /// Whether members' datagrams reach this computer, where that was tried: their tables come.
+    /// Records whether UDP packets from nodes reach this host. Call it only if that was tested and
+    /// TCP works.
     void setInboundUdpReachable(bool reachable);
-    /// As ReachabilityTracker::addLocalAddresses(). What else runs on this computer is no witness
-    /// while its network is down.
+    /// Adds addresses of this host. See ReachabilityTracker::addLocalAddresses(). Nodes on this
+    /// host do not count as responding while its network is down.
     void addLocalAddresses(const std::vector<base::IpAddress>& addresses);
-    /// What the wall shows at an instant; once, and again after its clock was set.
+    /// Maps `instant` to the wall-clock `time`. Call it at startup and whenever the system clock
+    /// changes.
     void syncWallClock(base::Instant instant, std::chrono::system_clock::time_point time);
-    /// This computer has slept until now: all that was known is past until it is confirmed.
+    /// Marks all data as stale because this host was suspended until `now`.
     void handleWakeUp(base::Instant now);
     /// Sets or clears the acknowledgment of a dead node. The verdict and the findings stay as they
     /// are; see ClusterStatus::isAcknowledged(). The acknowledgment ends when the node returns or
     /// leaves. Returns false if the node is not dead or, when clearing, not acknowledged.
     bool acknowledge(std::string_view member, bool acknowledged);
 
-    /// The status of this moment; the same object as before while nothing has changed. Costs what
-    /// changed, and an analysis of the whole when anything did.
+    /// Returns the current cluster status. Reuses the previous object if it is recent and nothing
+    /// has changed. Verdicts are updated incrementally, but any change reruns all rules.
     ClusterStatusRef evaluate(base::Instant now);
-    /// What contradicted a healthy cluster at the last conclusion, explained or not: what a study
-    /// counts. Valid until the next one.
+    /// Returns all symptoms of the last evaluation, explained or not, for simulation studies. Valid
+    /// until the next evaluation.
     const std::vector<Symptom>& symptoms() const;
-    /// What has happened since the last call, the oldest first; grows with conclude().
+    /// Returns the changes that evaluate() has detected since the last call, oldest first.
     std::vector<Change> takeChanges();
-    /// What gossip's words against a member are now, of everybody about whom they changed since the
-    /// last call; nothing when they do not stand any more.
+    /// Returns the open suspicions of every node for which they have changed since the last call. A
+    /// node that is no longer suspected has an empty list.
     std::vector<SuspectedNode> takeSuspectedNodes();
 
-    /// Omits Swimscope nodes, and acknowledged nodes that every member list has reaped.
+    /// Returns the members to save for the next run. Omits Swimscope nodes, and acknowledged nodes
+    /// that every member list has reaped.
     std::vector<SavedMember> save() const;
-    /// Members known from an earlier start; before anything is heard, and after wall().
+    /// Restores the members saved by an earlier run. Call it after syncWallClock() and before the
+    /// first event.
     void restore(base::Instant now, const std::vector<SavedMember>& members);
-    /// Of whatever cluster they were; after wall().
+    /// Sets the earlier local nodes, from any cluster, whose leave was not confirmed. Call it after
+    /// syncWallClock().
     void setUnconfirmedLeaves(std::vector<UnconfirmedLeave> nodes);
 
 private:

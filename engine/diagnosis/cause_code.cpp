@@ -7,7 +7,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// In the order of CauseCode.
+/// Indexed by CauseCode.
 constexpr std::array<const char*, kCauseCodeCount> kNames{
     "dead",
     "restarting",

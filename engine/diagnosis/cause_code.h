@@ -7,70 +7,70 @@
 
 namespace swimscope::diagnosis {
 
-/// What can be wrong with a cluster, or with a contact to one of its members. The catalogue that
-/// findings, studies and scripts share.
+/// Identifies a problem with a cluster or with the connection to one of its nodes. Shared by
+/// findings, simulation studies and scripts.
 enum class CauseCode : std::uint8_t {
-    Dead,        ///< one member gone for everybody
-    Restarting,  ///< members go and return in turn
-    Partition,   ///< groups that agree inside and do not hold the others alive
-    Isolated,    ///< one member that holds all others dead, or is held dead, while it answers us
-    ConnectionLost,       ///< this computer reaches nobody
-    LocalFirewall,        ///< this computer refuses to send
-    FalseSuspicions,      ///< one member accuses many that live
-    PacketLoss,           ///< a share of somebody's datagrams is lost
-    LinkBroken,           ///< two members that do not reach each other
-    LinkOneWay,           ///< one direction between two members does not pass
-    UdpBlocked,           ///< streams pass and datagrams do not
-    TcpBlocked,           ///< datagrams pass and streams do not
-    Hung,                 ///< accepts streams, and nothing in it answers
-    FdExhaustion,         ///< answers pings and takes no streams
-    GossipStalled,        ///< answers stream pings, and its gossip stands still
-    Flapping,             ///< dead and alive in turn
-    CrashLoop,            ///< one process after the other at one address
-    DuplicateAddress,     ///< two members that go on answering at one address
-    LoadBalancer,         ///< one address that leads to another member each time
-    SwappedAddresses,     ///< two members that advertise each other's address
-    BehindNat,            ///< packets come from elsewhere than advertised
-    BadAdvertiseAddress,  ///< an advertised address that nobody can dial
-    DuplicateName,        ///< one name at two addresses that both answer
-    SimilarNames,         ///< names that only a byte comparison tells apart
-    DuplicateId,          ///< one node ID in the tags of two members
-    Merged,               ///< two clusters have become one
-    StaleMember,          ///< held by some, gone for most, and not there
-    StaleSelfEntry,       ///< a node of this computer's, which ended while nobody heard its goodbye
-    StaleLeaveIntent,     ///< Serf treats a living member as leaving
-    LeftButRunning,       ///< answers, and calls itself left
-    StaleIncarnation,     ///< dead for some at an incarnation that it never learnt of
-    KeyMismatch,          ///< uses a key that the others have replaced
-    KeyOrder,             ///< our own keys are in the wrong order
-    PartlyEncrypted,      ///< some members encrypt and others do not
-    Label,                ///< a label is missing or is another one
-    SettingDiffers,       ///< timing or another setting of one member is not the others'
-    VersionDiffers,       ///< protocol or build of one member is not the others'
-    StateDiverged,        ///< an application's state lacks what others have
-    StateNearLimit,       ///< a table or a heap of left members nears the protocol's limit
-    Unreachable,          ///< members that could not be read
-    Suspected,            ///< suspected or differently seen, and nothing known explains it
-    SlowLink,             ///< a round trip far from what the same members need otherwise
-    MetadataDiffers,      ///< one incarnation with two sets of tags
-    NameUnknown,          ///< a host name without an address
-    NothingListens,       ///< the port refuses
-    NoRoute,              ///< nothing comes back from the address
-    Http,                 ///< a web server
-    Tls,                  ///< a server that speaks TLS
-    RpcPort,              ///< a product's port for its own commands
-    OtherTransport,       ///< gossip over a transport that is not memberlist's own
-    AnotherName,          ///< a member, and not the one that was expected
-    NoKey,                ///< the cluster encrypts and we have no key
-    WrongKey,             ///< the cluster encrypts with a key that we do not have
-    NotEncrypted,         ///< we encrypt and the cluster does not
-    NotMemberlist,        ///< bytes that are nobody's
-    BrokenOff,            ///< an answer that breaks off or passes a limit
-    Busy,                 ///< serves as many streams as it can, and refuses more
+    Dead,                 ///< A node is dead in all member views.
+    Restarting,           ///< Nodes go down and return one after another.
+    Partition,            ///< Groups of nodes report only their own group alive.
+    Isolated,             ///< A responding node and its peers do not report each other alive.
+    ConnectionLost,       ///< This host cannot reach any node.
+    LocalFirewall,        ///< This host's firewall blocks outgoing traffic.
+    FalseSuspicions,      ///< One node suspects many live nodes.
+    PacketLoss,           ///< Some UDP packets to or from a node are lost.
+    LinkBroken,           ///< Two nodes cannot reach each other.
+    LinkOneWay,           ///< Traffic between two nodes fails in one direction.
+    UdpBlocked,           ///< TCP works but UDP does not.
+    TcpBlocked,           ///< UDP works but TCP does not.
+    Hung,                 ///< A node accepts TCP connections but never responds.
+    FdExhaustion,         ///< A node answers UDP pings but serves no TCP connections.
+    GossipStalled,        ///< A node answers TCP pings but not push/pulls.
+    Flapping,             ///< A node alternates between dead and alive.
+    CrashLoop,            ///< The process at one address keeps restarting.
+    DuplicateAddress,     ///< Two nodes keep responding at one address.
+    LoadBalancer,         ///< One address reaches a different node each time.
+    SwappedAddresses,     ///< Two nodes advertise each other's address.
+    BehindNat,            ///< A node's source address is not its advertised address.
+    BadAdvertiseAddress,  ///< A node advertises an address that peers cannot dial.
+    DuplicateName,        ///< One name responds at two addresses.
+    SimilarNames,         ///< Names differ only in case or invisible characters.
+    DuplicateId,          ///< Two nodes have the same node ID in their tags.
+    Merged,               ///< Two clusters have merged.
+    StaleMember,          ///< A minority of nodes still lists a node that is gone.
+    StaleSelfEntry,       ///< An earlier local node exited without a confirmed leave.
+    StaleLeaveIntent,     ///< Serf treats a live node as leaving.
+    LeftButRunning,       ///< A node reports itself as left but still responds.
+    StaleIncarnation,     ///< A node is marked dead at an incarnation it never saw.
+    KeyMismatch,          ///< A node uses a key that its peers have replaced.
+    KeyOrder,             ///< The local keys are in the wrong order.
+    PartlyEncrypted,      ///< Only some nodes encrypt.
+    Label,                ///< The label is missing or does not match.
+    SettingDiffers,       ///< A node's timing or other setting differs from its peers'.
+    VersionDiffers,       ///< A node's protocol version or build differs from its peers'.
+    StateDiverged,        ///< A node's application state lacks data that peers have.
+    StateNearLimit,       ///< A member list or list of left nodes nears the protocol limit.
+    Unreachable,          ///< Member lists could not be fetched from some nodes.
+    Suspected,            ///< A node is suspected or disputed for no known reason.
+    SlowLink,             ///< A round-trip time is far from typical for its nodes.
+    MetadataDiffers,      ///< One incarnation has two different sets of tags.
+    NameUnknown,          ///< The host name does not resolve.
+    NothingListens,       ///< The connection is refused.
+    NoRoute,              ///< The address does not respond.
+    Http,                 ///< The endpoint is an HTTP server.
+    Tls,                  ///< The endpoint is a TLS server.
+    RpcPort,              ///< The endpoint is a product's RPC port.
+    OtherTransport,       ///< The cluster uses a custom memberlist transport.
+    AnotherName,          ///< A node other than the expected one responds.
+    NoKey,                ///< The cluster is encrypted and no key is configured.
+    WrongKey,             ///< The cluster's key matches no configured key.
+    NotEncrypted,         ///< A key is configured but the cluster is not encrypted.
+    NotMemberlist,        ///< The response is in an unknown protocol.
+    BrokenOff,            ///< The response is truncated or exceeds a limit.
+    Busy,                 ///< The node is at its limit of concurrent streams.
 };
 inline constexpr std::size_t kCauseCodeCount = static_cast<std::size_t>(CauseCode::Busy) + 1;
 
-/// "dead", "we-are-cut-off", ...: stable, for scripts.
+/// Returns the stable name of a cause for use in scripts, for example "dead".
 const char* causeName(CauseCode code);
 std::optional<CauseCode> parseCauseCode(std::string_view name);
 

@@ -16,16 +16,16 @@
 #include "engine/diagnosis/state/verdict.h"
 #include "engine/diagnosis/state/view_matrix.h"
 
-/// What is known of a cluster at a moment, as everybody shows it.
+/// The result types of a cluster evaluation, shared by the GUI and the CLI.
 namespace swimscope::diagnosis {
 
-/// Members by what is shown of them; the sum is the number of rows.
+/// Number of members per displayed state. The counts add up to the number of members.
 struct VerdictCounts {
     std::size_t alive = 0;
     std::size_t suspect = 0;
     std::size_t dead = 0;
     std::size_t left = 0;
-    /// Whatever their verdict: witnesses go on seeing them differently.
+    /// Members on whose state the observers persistently disagree, regardless of the verdict.
     std::size_t disputed = 0;
     std::size_t unknown = 0;
 
@@ -34,81 +34,83 @@ struct VerdictCounts {
     bool operator==(const VerdictCounts&) const = default;
 };
 
-/// The whole cluster in one sentence, and where it is best seen.
+/// A one-sentence summary of the cluster and the page that shows the details.
 struct Headline {
     enum class Page : std::uint8_t { Nodes, MemberViews, Connectivity, Findings };
-    /// Nothing is wrong, and everything that was asked for was measured.
+    /// True if no problem was found and all requested measurements are complete.
     bool healthy = false;
     Severity severity = Severity::Info;
     base::Phrase text;
     Page page = Page::Nodes;
-    /// Members to show there.
+    /// Members to highlight on that page.
     std::vector<std::string> nodes;
-    /// Since when it is so; `sinceIsUpperBound` as in Assessment.
+    /// When the condition began. See NodeEvaluation::since for `sinceIsUpperBound`.
     std::optional<base::Instant> since;
     bool sinceIsUpperBound = false;
 
     bool operator==(const Headline&) const = default;
 };
 
-/// Something that happened in the cluster, at the time at which it did.
+/// A timestamped change in the cluster.
 struct Change {
     enum class Kind : std::uint8_t {
         Joined,
         Suspected,
         Died,
-        Returned,  ///< it was suspect or dead, and is alive
+        Returned,  ///< The node is alive after being suspect or dead.
         Left,
         Disputed,
-        Replaced,     ///< gone, and another name took its part
-        TagsChanged,  ///< the text says what from what to what
-        Moved,        ///< another address
+        Replaced,     ///< The node is gone and a node with another name replaced it.
+        TagsChanged,  ///< The text lists the old and new values.
+        Moved,        ///< The node's address changed.
         Restarted,
         FindingBegan,
         FindingEnded,
-        ConnectionLost,  ///< nobody answers us any more
+        ConnectionLost,  ///< No node responds any longer.
         ConnectionRestored,
     };
     Kind kind = Kind::Joined;
     base::Instant at{};
-    /// Nothing for findings and for ourselves.
+    /// The affected node. Empty for changes of findings or of the connection.
     std::string node;
     Severity severity = Severity::Info;
     base::Phrase text;
-    /// Of a finding; at most kMaxFindingNodes.
+    /// The culprits if the change concerns a finding, at most kMaxFindingNodes.
     std::vector<std::string> culprits{};
-    /// Many who came at once are one change without `node` and `text`; see makeJoinChange.
+    /// The nodes of a mass join, which is reported as one change without `node` and `text`. See
+    /// makeJoinChange().
     std::vector<wire::IdentityRef> newcomers{};
 
     bool operator==(const Change&) const = default;
 };
-/// That one member came.
+/// Creates the change for a single joined node.
 Change makeJoinChange(const wire::Identity& newcomer, base::Instant at);
-/// "came", "died", "finding-began", ...: stable, for scripts.
+/// Returns the stable name of a change kind for use in scripts, for example "died".
 const char* changeName(Change::Kind kind);
 
-/// Immutable, and shared by threads. Its parts are shared with the moments before and after, so
-/// that a copy costs a few words per observer, and less per member.
+/// An immutable snapshot of the cluster that threads can share. Successive snapshots share their
+/// data, so a copy costs a few machine words per observer and less per member.
 struct ClusterStatus {
     base::Instant at{};
-    /// Since when nobody answers us: what is shown is as of then, and never healthy.
+    /// Set while no node responds. The data is then as of this time, and the cluster is never
+    /// reported as healthy.
     std::optional<base::Instant> connectionLostSince;
-    /// By name, bytewise: the rows of `opinions`, one for one.
+    /// Sorted bytewise by name. The indexes match the rows of `matrix`.
     MemberStatuses members;
     VerdictCounts counts;
     ViewMatrix matrix;
-    /// Present observers in groups that hold each other alive and not the others, the largest
-    /// first; empty while the cluster is whole.
+    /// The responding observers of each partition group, largest group first. Empty if there is no
+    /// partition.
     std::vector<std::vector<std::string>> partitions;
-    /// The gravest first, then the oldest.
+    /// Active findings, most severe first and then oldest first.
     std::vector<Finding> findings;
-    /// Those that are over, the last one first; at most kMaxResolvedFindings.
+    /// Resolved findings, most recent first, at most kMaxResolvedFindings.
     std::vector<Finding> resolvedFindings;
     Headline headline;
-    /// Addresses that were asked, where nobody answers and no member is known.
+    /// Polled addresses that do not respond and belong to no known member.
     std::vector<base::Endpoint> unreachableAddresses;
-    /// Observers differ in something that may still be on its way; asking them all again after this
-    /// moment decides it.
+    /// Set if observers disagree on something that may still be propagating. Polling them again
+    /// after this time decides it.
     std::optional<base::Instant> undecidedUntil;
 
     const MemberStatus* find(std::string_view name) const;

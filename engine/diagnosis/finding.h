@@ -12,34 +12,36 @@
 namespace swimscope::diagnosis {
 
 enum class Severity : std::uint8_t { Info, Warning, Critical };
-/// "info", "warning", "critical".
+/// Returns "info", "warning" or "critical".
 const char* severityName(Severity severity);
 
-/// One thing that is wrong, or worth knowing, as a value: one cause, one finding. Ages are told
-/// beside it and never inside its sentences, so that it stays the same while it lasts.
+/// A diagnosed problem or notable condition with a single cause. Its texts never contain ages, so
+/// the value stays equal while the condition lasts.
 struct Finding {
     CauseCode cause = CauseCode::Suspected;
     Severity severity = Severity::Warning;
-    /// Names what it is about, stable while it lasts: with `cause`, the key of the finding.
+    /// Identifies what the finding is about. Together with `cause`, it forms the finding's stable
+    /// key.
     std::string subject;
-    /// One sentence that names the culprit.
+    /// A one-sentence summary that names the culprit.
     base::Phrase text;
-    /// What it rests on, a line each; at most kMaxEvidenceLines.
+    /// Supporting evidence, at most kMaxEvidenceLines lines.
     std::vector<base::Phrase> evidence;
-    /// What to do, one sentence.
+    /// The recommended action, in one sentence.
     base::Phrase advice;
-    /// The advice is to remove a member from the cluster, which needs proof that it is gone.
+    /// True if the advice is to remove a node from the cluster. That requires proof that the node
+    /// is gone.
     bool advisesRemoval = false;
-    /// Members to show: the culprits first, then the victims; at most kMaxFindingNodes once it is
-    /// told.
+    /// The culprits followed by the affected nodes. Limited to kMaxFindingNodes when the finding is
+    /// published.
     std::vector<std::string> nodes;
-    /// How many of `nodes` are culprits.
+    /// Number of leading entries in `nodes` that are culprits.
     std::size_t culpritCount = 0;
-    /// `sinceIsUpperBound` when it was so already as we first could see it, so that only the latest
-    /// possible beginning is known.
+    /// When the condition began. If `sinceIsUpperBound` is set, it already existed when first
+    /// observed and may have begun earlier.
     base::Instant since{};
     bool sinceIsUpperBound = false;
-    /// Set when it is over.
+    /// When the finding was resolved. Empty while it is active.
     std::optional<base::Instant> until;
 
     bool operator==(const Finding&) const = default;

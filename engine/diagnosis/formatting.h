@@ -8,7 +8,7 @@
 #include "engine/poller/member_view.h"
 #include "engine/swim/member.h"
 
-/// The words that sentences of findings share.
+/// Formatting helpers shared by the texts of findings.
 namespace swimscope::diagnosis {
 
 using base::counted;
@@ -20,17 +20,17 @@ using base::plural;
 
 Phrase formatReportedState(poller::ReportedState state);
 Phrase formatVerdict(Verdict verdict);
-/// "alive", "dead", ...
+/// Returns the translatable name of a state, such as "alive" or "dead".
 Phrase formatState(swim::State state);
-/// "a holds it dead at incarnation 3"; "a and b hold it dead at incarnation 3".
+/// Formats the state and incarnation that one or more observers report for a member.
 Phrase formatReport(const std::string& reporter, const poller::ViewRow& row);
 Phrase formatReport(const std::vector<std::string>& reporters, poller::ReportedState state,
                     std::uint32_t incarnation);
-/// "a" and what is said of it: "dead: a and b".
+/// Formats a label followed by names, for example "dead: a and b".
 Phrase formatLabeledNames(const Phrase& description, const std::vector<std::string>& names);
-/// "split in two: a and b | c".
+/// Formats the groups of a partition, separated by "|".
 Phrase formatPartition(const std::vector<std::vector<std::string>>& groups);
-/// "3 observers".
+/// Formats a count such as "3 observers".
 Phrase formatObserverCount(std::size_t count);
 
 }  // namespace swimscope::diagnosis

@@ -55,7 +55,7 @@ Headline summarizeFinding(const Finding& finding) {
             finding.sinceIsUpperBound};
 }
 
-/// Several dead are one sentence.
+/// Combines all dead nodes into one headline.
 Headline summarizeDeadNodes(const std::vector<Finding>& findings) {
     Headline headline{false, Severity::Critical, {}, Headline::Page::Nodes, {}, {}, false};
     for (const Finding& finding : findings) {
@@ -81,7 +81,7 @@ Headline summarizeFindings(const std::vector<Finding>& findings, std::size_t tot
     }
     Headline headline;
     std::size_t covered = 1;
-    // Of what is equally grave that comes first which concerns most members.
+    // Among equally severe findings, prefer the one that affects the most nodes.
     if (dead > 1 && worst.severity == Severity::Critical &&
         (worst.cause == CauseCode::Dead || dead > worst.nodes.size())) {
         headline = summarizeDeadNodes(findings);
@@ -97,8 +97,8 @@ Headline summarizeFindings(const std::vector<Finding>& findings, std::size_t tot
     return headline;
 }
 
-/// The info that several clusters are asked, or that a member is away for a restart; nothing when
-/// there is none.
+/// Returns the info finding that reports separate clusters or a node that is down for a restart, or
+/// null if there is none.
 const Finding* findExplanatoryInfo(const ClusterStatus& status) {
     std::set<std::string_view> away;
     for (const MemberStatus& member : status.members) {
@@ -117,7 +117,7 @@ const Finding* findExplanatoryInfo(const ClusterStatus& status) {
     return explanation == status.findings.end() ? nullptr : &*explanation;
 }
 
-/// A node of ours that is gone is counted among the dead.
+/// Returns true if the node is expected to respond. Left nodes and dead Swimscope nodes are not.
 bool isExpected(const MemberStatus& member) {
     return member.verdict() != Verdict::Left &&
            !(member.isSwimscope() && member.verdict() == Verdict::Dead);
@@ -131,7 +131,8 @@ Headline summarizeWithoutProblems(const ClusterStatus& status) {
     std::vector<std::string> departed;
     for (const MemberStatus& member : status.members) {
         if (isExpected(member)) {
-            // Whom only others call alive was not asked, or that is a finding.
+            // A node that is alive only according to peers was either not polled or has its own
+            // finding.
             if (member.history()->currentAbsence) {
                 silent.emplace_back(member.name());
             }
@@ -211,7 +212,8 @@ Headline makeHeadline(const ClusterStatus& status) {
                                           const MemberStatus* member = status.find(name);
                                           return member != nullptr && member->isAddressLost();
                                       });
-        // Where they may be is asked beside the finding; no table shows anything of them.
+        // These nodes appear in no member list. The Findings page offers to look up their
+        // addresses.
         headline.page = lost ? Headline::Page::Findings : headline.page;
         return headline;
     }

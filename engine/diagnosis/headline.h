@@ -4,19 +4,19 @@
 
 namespace swimscope::diagnosis {
 
-/// Members that answer, of those who should: whoever left and earlier nodes of ours are missed by
-/// nobody.
+/// Number of nodes that respond and number that are expected to. Nodes that have left and dead
+/// Swimscope nodes are not expected.
 struct ResponseCount {
     std::size_t responding = 0;
     std::size_t expected = 0;
 };
 ResponseCount countResponses(const ClusterStatus& status);
 
-/// The page that shows such a finding.
+/// Returns the page that best shows a finding with this cause.
 Headline::Page pageForCause(CauseCode cause);
 
-/// One sentence for the whole cluster: that we are blind, or the gravest finding, or that all is
-/// well and that it was measured. Reads everything of the status but its headline.
+/// Summarizes the cluster in one sentence: a lost connection, the most severe finding, or confirmed
+/// health. Does not read `status.headline`.
 Headline makeHeadline(const ClusterStatus& status);
 
 }  // namespace swimscope::diagnosis

@@ -2,34 +2,34 @@
 
 #include <cstddef>
 
-/// Every limit that what members say can run into on this floor.
+/// Limits that bound the memory which data from remote nodes can use in this layer.
 namespace swimscope::diagnosis {
 
-/// Lines under a finding; the last one says how many more there are.
+/// Maximum number of evidence lines per finding. The last line gives the number of omitted lines.
 inline constexpr std::size_t kMaxEvidenceLines = 12;
-/// Members named by a finding for the views to show.
+/// Maximum number of nodes listed in a finding.
 inline constexpr std::size_t kMaxFindingNodes = 256;
-/// Findings of one moment; the mildest and youngest are left out.
+/// Maximum number of active findings. The least severe and newest ones are dropped.
 inline constexpr std::size_t kMaxFindings = 1000;
-/// Members of whom something is remembered beside their rows: contacts, pings, settings.
+/// Maximum number of nodes for which reachability, pings and settings are tracked.
 inline constexpr std::size_t kMaxTracked = 16384;
-/// Tables that stand side by side.
+/// Maximum number of member views in the view matrix.
 inline constexpr std::size_t kMaxObservers = 65000;
-/// Findings that are over, kept to be read.
+/// Maximum number of resolved findings to keep.
 inline constexpr std::size_t kMaxResolvedFindings = 500;
-/// Times in which a member was away, and in which it refuted doubts.
+/// Maximum numbers of absences and refutations recorded per node.
 inline constexpr std::size_t kMaxAbsences = 8;
 inline constexpr std::size_t kMaxRefutations = 16;
-/// Names that answered at one address.
+/// Maximum number of name changes recorded per address.
 inline constexpr std::size_t kMaxAddressPeriods = 16;
-/// Accusers named with a member.
+/// Maximum number of suspecters listed for a node.
 inline constexpr std::size_t kMaxNamedSuspecters = 64;
-/// Members that were accused, and accusations remembered of each.
+/// Maximum number of suspected nodes, and of suspicions recorded for each.
 inline constexpr std::size_t kMaxSuspectedNodes = 4096;
 inline constexpr std::size_t kMaxSuspicionsPerNode = 64;
-/// Pairs of members whose link was measured.
+/// Maximum number of node pairs with link measurements.
 inline constexpr std::size_t kMaxLinks = 65536;
-/// Records of an application's state compared between replicas, each kind.
+/// Maximum number of application state records of each kind that are compared between replicas.
 inline constexpr std::size_t kMaxStateRecords = 16384;
 
 }  // namespace swimscope::diagnosis

@@ -6,11 +6,11 @@
 
 namespace swimscope::diagnosis {
 
-/// What a table holds of a member, in the words of one who is a member: a belief that memberlist
-/// does not know counts as dead, versions of another length than six as none.
+/// Converts a reported state or member list row to the swim types. An unknown state becomes dead,
+/// and version bytes are ignored unless there are exactly six.
 swim::State toState(poller::ReportedState state);
 swim::Member toMember(const poller::ViewRow& row, poller::ReportedState state);
-/// A verdict in the same words. Of whom nobody can tell is suspect: neither alive nor dead.
+/// Converts a member's status to a swim::Member. An unknown verdict becomes suspect.
 swim::Member toMember(const MemberStatus& status);
 
 }  // namespace swimscope::diagnosis

@@ -19,102 +19,105 @@
 
 namespace swimscope::diagnosis {
 
-/// A time in which a member did not answer, or was dead for all.
+/// A period in which a member did not respond or was reported dead by all observers.
 struct Absence {
     base::Instant from{};
     base::Instant until{};
-    /// Its host was there, and its port was closed: the process was gone.
+    /// True if the host refused connections, which shows that the process had exited.
     bool refused = false;
-    /// It said goodbye before, so that somebody wanted it.
+    /// True if the member left gracefully, so the absence was intended.
     bool graceful = false;
 
     bool operator==(const Absence&) const = default;
 };
 
-/// What a member went through, as far as we saw it: nearly all of a cluster have nothing of it.
+/// The observed history of a member. It is empty for nearly all members.
 struct MemberHistory {
-    /// The last ones that are over, at most kMaxAbsences; and the one that lasts.
+    /// The most recent completed absences, at most kMaxAbsences, and the ongoing one.
     std::vector<Absence> absences;
     std::optional<Absence> currentAbsence;
-    /// When it raised its incarnation though nothing about it changed: it refuted a doubt. The last
-    /// ones, at most kMaxRefutations.
+    /// Times at which the member refuted a suspicion, seen as an incarnation increase without any
+    /// other change. At most the last kMaxRefutations.
     std::vector<base::Instant> refutations;
-    /// Times in which it answered us, and half of the others or more did not hold it alive: the
-    /// last ones that are over, at most kMaxAbsences, and since when one lasts.
+    /// Periods in which the member responded but at least half of its peers did not report it
+    /// alive: the last kMaxAbsences completed ones, and the start of the ongoing one.
     std::vector<Absence> disputes;
     std::optional<base::Instant> disputedSince;
-    /// Who was the first to doubt it, as far as we saw it happen; nothing when nobody doubts it, or
-    /// when it was so before anybody was asked.
+    /// The node that first suspected this member. Empty if the member is not suspected or was
+    /// already suspected when monitoring began.
     std::optional<FirstSuspicion> firstSuspicion;
 
     bool operator==(const MemberHistory&) const = default;
 };
 
-/// All that is known and concluded of a member beside who it is. Of a large cluster most members
-/// have the same, and share it.
+/// Everything known or derived about a member except its identity. In a large cluster, most members
+/// share one instance.
 struct NodeEvaluation {
     NodeVerdict nodeVerdict;
-    /// Since when the verdict is this; `sinceIsUpperBound` when it was so already as we first could
-    /// see it, so that only the latest possible beginning is known.
+    /// When the current verdict began. If `sinceIsUpperBound` is set, the state already existed
+    /// when first observed and may have begun earlier.
     base::Instant since{};
     bool sinceIsUpperBound = false;
-    /// Present witnesses, the member itself among them, that say what the verdict says.
+    /// Number of responding observers, including the member itself, that agree with the verdict.
     std::uint32_t agreeing = 0;
-    /// All present witnesses: members whose table is new enough to count (Analyzer). One that
-    /// does not list the member agrees that it is dead or has left.
+    /// Number of observers whose member list is recent enough to count (see Analyzer). An observer
+    /// that does not list the member agrees with a dead or left verdict.
     std::uint32_t voters = 0;
-    /// Present members that hold it suspect or dead, and those that gossip names as its accusers;
-    /// at most kMaxNamedSuspecters.
+    /// Responding observers that report the member suspect or dead, and the suspecters named in
+    /// gossip. At most kMaxNamedSuspecters.
     std::vector<std::string> suspectedBy;
     base::Shared<MemberHistory> history;
     std::uint32_t incarnation = 0;
-    /// A table has listed it. If not, only an application's list names it, or an earlier start knew
-    /// it: its identity then holds a name, and at most an address.
+    /// True if a member list has included the member. Otherwise it is known only from an
+    /// application's list or an earlier run, and its identity has just a name and possibly an
+    /// address.
     bool hasRecord = false;
     base::Shared<apps::MemberRole> role;
     /// The user has acknowledged that the node is dead. The verdict is not affected.
     bool acknowledged = false;
-    /// Another node of ours: never a finding.
+    /// True for a Swimscope node, which is never reported as faulty.
     bool isSwimscope = false;
-    /// What Serf's own list says: "alive", "leaving", "left", "failed"; "" where there is none.
+    /// The status in Serf's member list: "alive", "leaving", "left" or "failed". Empty if there is
+    /// none.
     std::string_view serfStatus;
-    /// Its places in the rings of Loki, Mimir, Tempo and Cortex, as RingMembership has them.
+    /// The member's entries in the hash rings of Loki, Mimir, Tempo or Cortex. See RingMembership.
     base::Shared<apps::Tags> ring;
-    /// What its application's state holds that nobody here can show.
+    /// Parts of the member's application state that Swimscope cannot decode.
     std::vector<apps::UndecodedPart> undecodedParts;
-    /// It was not there when we began to look.
+    /// When the member joined. Empty if it was already there when monitoring began.
     std::optional<base::Instant> joinedAt;
-    /// No present table lists it any more, since then.
+    /// Since when no responding observer lists the member.
     std::optional<base::Instant> reapedSince;
-    /// As sinceIsUpperBound, of `forgottenSince`.
+    /// True if the member was already unlisted when first observed, so it may have been reaped
+    /// before `reapedSince`.
     bool reapedSinceIsUpperBound = false;
-    /// The last time that it answered us in any way.
+    /// Time of the member's last response of any kind.
     std::optional<base::Instant> lastResponse;
-    /// Of our pings by datagram, the share without an answer, 0 to 1; nothing before enough pings.
+    /// Fraction of UDP pings that were lost, from 0 to 1. Empty until there are enough pings.
     std::optional<double> loss;
-    /// How often it came back from suspect or dead since the record began.
+    /// Number of times that the member has recovered from suspect or dead since monitoring began.
     std::uint32_t flaps = 0;
-    /// It or we were away: a link of it that failed until then, or before, says nothing of now.
+    /// Link failures up to this time are ignored, because the member or this host was down.
     std::optional<base::Instant> linksValidFrom;
 
     Verdict verdict() const { return nodeVerdict.verdict; }
     bool operator==(const NodeEvaluation&) const;
 };
 
-/// One member, whoever still lists it. A member that was ever seen stays until it has left or was
-/// replaced. Two words, which refer to what never changes; it is one class because
-/// it only reads them.
+/// The identity and evaluation of one member. A member is kept until it has left or was replaced,
+/// even if no observer lists it. The object holds just two references to immutable data. Kept as
+/// one class because its methods are only accessors for that data.
 class MemberStatus {
 public:
-    /// A row that is not filled yet; nothing may be asked of it but identity() and evaluation().
+    /// Creates an empty placeholder. Only identity() and evaluation() may be called on it.
     MemberStatus() = default;
     MemberStatus(wire::IdentityRef identity, base::Ref<NodeEvaluation> evaluation)
         : m_identity(std::move(identity)), m_evaluation(std::move(evaluation)) {}
     MemberStatus(wire::IdentityRef identity, NodeEvaluation evaluation);
 
-    /// The newest that anybody holds.
+    /// Returns the newest identity that any observer reports.
     const wire::IdentityRef& identity() const { return m_identity; }
-    /// Its address as text while nobody could tell who answers there.
+    /// Returns the node name, or the address as text if the node is unidentified.
     std::string_view name() const { return m_identity->name(); }
     base::Endpoint address() const { return m_identity->address(); }
 
@@ -147,11 +150,12 @@ public:
         return m_evaluation->linksValidFrom;
     }
 
-    /// Gone, and no table has its address: only an application's list remembers its name.
+    /// Returns true if the member is dead and its address is unknown, because only an application's
+    /// list still has its name.
     bool isAddressLost() const {
         return verdict() == Verdict::Dead && m_identity->ipBytes().empty();
     }
-    /// It refers to the very same: so does a member of which nothing new is known.
+    /// Compares the references, not the values. An unchanged member keeps the same references.
     bool operator==(const MemberStatus&) const = default;
 
 private:

@@ -17,7 +17,7 @@ using WallTime = std::chrono::system_clock::time_point;
 constexpr std::string_view kHeader = "swimscope record 1";
 constexpr std::string_view kDigits = "0123456789abcdef";
 
-/// Names are a peer's bytes: what could end a line is written as \xNN.
+/// Escapes control characters and backslashes as \xNN, because names are untrusted bytes.
 std::string formatField(std::string_view name) {
     std::string text;
     for (const char c : name) {
@@ -47,7 +47,7 @@ std::string unescapeName(std::string_view text) {
     return name;
 }
 
-/// Of a member that only an application's list names, the address is not known.
+/// Placeholder for a member that only an application's list has, so its address is unknown.
 constexpr std::string_view kNoAddress = "-";
 
 std::string formatField(const base::Endpoint& address) {
@@ -62,7 +62,7 @@ std::int64_t toMilliseconds(WallTime time) {
     return std::chrono::duration_cast<std::chrono::milliseconds>(time.time_since_epoch()).count();
 }
 
-/// Up to the next `mark`, which is taken away too.
+/// Removes and returns the text before the next `delimiter`. The delimiter is removed too.
 std::string_view takeUntil(std::string_view& text, char delimiter) {
     const std::size_t at = text.find(delimiter);
     const std::string_view field = text.substr(0, at);
@@ -81,7 +81,7 @@ std::optional<Verdict> parseVerdict(std::string_view field) {
 }
 
 std::optional<WallTime> parseTime(std::string_view field) {
-    /// Far enough for every clock, and nowhere near the end of what a time can hold.
+    /// The year 2100: late enough for any real clock and far from overflowing a time_point.
     constexpr std::int64_t kLatest = 4'102'444'800'000;
     std::int64_t number = 0;
     const auto read = std::from_chars(field.data(), field.data() + field.size(), number);

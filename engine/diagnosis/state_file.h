@@ -7,16 +7,16 @@
 #include "engine/base/result.h"
 #include "engine/diagnosis/analyzer.h"
 
-/// The members of a record as text for a file, and back.
+/// Reads and writes the state file, which stores the known members between runs.
 namespace swimscope::diagnosis {
 
-/// A line for the version, then one a member: its verdict, its address, when it became so ("<"
-/// before it when only the latest possible time is known) and when that was last confirmed (in
-/// milliseconds since 1970, UTC), its name.
+/// Returns a version line followed by one line per member: verdict, address, start time of the
+/// verdict (prefixed with "<" if it is an upper bound), time of the last confirmation, and name.
+/// Times are milliseconds since the Unix epoch.
 std::string serializeStateFile(const std::vector<SavedMember>& members);
 
-/// At most kMaxTracked members. A line that says no member is passed over; a text that is no record
-/// of ours, or one of a later version, is an error.
+/// Parses at most kMaxTracked members and skips malformed lines. Returns an error if the header is
+/// missing or has a later version.
 base::Result<std::vector<SavedMember>> parseStateFile(std::string_view text);
 
 }  // namespace swimscope::diagnosis

@@ -8,39 +8,40 @@
 
 namespace swimscope::diagnosis {
 
-/// What an accuser's word is worth.
+/// How a suspicion became known, from the most to the least reliable source.
 enum class SuspicionSource : std::uint8_t {
-    Direct,   ///< the accuser told us itself
-    Relayed,  ///< somebody else gossips the accuser's word
-    /// The accuser has it from a table exchange: whoever merges a suspect or dead row accuses in
-    /// its own name (protocol.md 6.4).
+    Direct,   ///< Received from the suspecting node itself.
+    Relayed,  ///< Gossiped by another node on behalf of the suspecting node.
+    /// The suspecting node adopted it in a push/pull. A node that merges a suspect or dead entry
+    /// raises the suspicion in its own name (protocol.md 6.4).
     PushPull,
 };
 
-/// "`accuser` says that the member does not answer", at one incarnation.
+/// Records that `suspecter` suspects a node at one incarnation.
 struct SuspicionRecord {
     std::string suspecter;
     std::uint32_t incarnation = 0;
     SuspicionSource source = SuspicionSource::Direct;
-    /// It was declared dead, not only suspected.
+    /// True if the node was declared dead, not only suspected.
     bool dead = false;
-    /// Who told us first.
+    /// The node from which this suspicion was first received.
     std::string sender;
     base::Instant at{};
 };
 
-/// Somebody found out that a member does not answer.
+/// Records which node was the first to suspect another node, and when.
 struct FirstSuspicion {
     std::string suspecter;
     base::Instant at{};
-    /// Its own word came by gossip; else its table showed it.
+    /// True if the suspicion arrived by gossip, false if it appeared in the suspecter's member
+    /// list.
     bool fromGossip = false;
 
     bool operator==(const FirstSuspicion&) const = default;
 };
 
-/// Who accuses a member by gossip's words, whenever that changed: first hand first. Empty: nothing
-/// stands against it any more.
+/// The open gossiped suspicions against a node, direct ones first. Reported on every change. An
+/// empty list means that the node is no longer suspected.
 struct SuspectedNode {
     std::string node;
     std::vector<SuspicionRecord> suspicions;

@@ -7,50 +7,51 @@
 #include "engine/base/phrase.h"
 #include "engine/base/time.h"
 
-/// How a live session stands with the cluster.
+/// Access mode and connection state of a live session.
 namespace swimscope::events {
 
-/// What we may send, each level more than the one before. Peek reads tables, and pings who does
-/// not answer; Tap pings everybody, and each of its pings uses up one retransmission of each
-/// broadcast that rides on the answer. Neither announces anything. Join is a member that the others
-/// list and probe.
+/// Determines what a session may send. Each mode includes the previous one. ObserveTcp fetches
+/// member lists and pings only nodes that do not respond. Observe pings all nodes, which consumes
+/// one retransmission of each piggybacked broadcast. Neither mode announces the local node. Join
+/// makes it a member that peers list and probe.
 enum class AccessMode : std::uint8_t { ObserveTcp, Observe, Join };
-/// "peek", "tap", "join".
+/// Returns "peek", "tap" or "join".
 const char* accessModeName(AccessMode mode);
 std::optional<AccessMode> parseAccessMode(std::string_view name);
 
-/// Where we stand, whenever that changes.
+/// Connection state of the session. Emitted on every change.
 struct ConnectionState {
     enum class Kind : std::uint8_t {
-        Observing,   ///< below Join: nothing is announced
-        Connecting,  ///< no member has answered yet
-        Joining,     ///< a member has answered, and nobody's table lists us yet
-        Joined,      ///< others list us as alive
-        Refused,     ///< others answer, and go on not listing us
-        Alone,       ///< we are a member, and nobody else is alive
-        Offline,     ///< this computer has no network
+        Observing,   ///< Polling the cluster without joining it.
+        Connecting,  ///< No member has responded yet.
+        Joining,     ///< A member has responded, but none lists the local node yet.
+        Joined,      ///< Peers list the local node as alive.
+        Refused,     ///< Peers respond but still do not list the local node.
+        Alone,       ///< The local node is the only live member.
+        Offline,     ///< This host has no network connection.
         Leaving,
         Left,
     };
     AccessMode mode = AccessMode::ObserveTcp;
     Kind kind = Kind::Observing;
     base::Instant since{};
-    /// Present members that list us as alive, of all that were read; 0 of 0 when none was.
+    /// Number of polled members that list the local node as alive, and the total number polled.
+    /// Both are 0 if none was polled.
     std::uint32_t listedBy = 0;
     std::uint32_t observerCount = 0;
-    /// Below Join: members whose links are measured for us at this moment.
+    /// In the Observe modes, the number of nodes whose connectivity is currently being measured.
     std::uint32_t measuredNodes = 0;
-    /// Why, and what happens next; one or two sentences.
+    /// One or two sentences that explain the state and what happens next.
     base::Phrase text;
 
     bool operator==(const ConnectionState&) const = default;
 };
-/// What measuring the links between so many members takes of us when all answer: a ping to each,
-/// and each is asked to ping each other one.
+/// Returns the number of packets sent to measure connectivity if all members respond: one ping per
+/// member and one indirect probe per ordered pair.
 constexpr std::uint64_t connectivityPacketCount(std::uint64_t members) {
     return members * members;
 }
-/// "reading", "looking", ...: stable, for scripts.
+/// Returns the stable name of a state for use in scripts, such as "reading" or "looking".
 const char* connectionStateName(ConnectionState::Kind kind);
 
 }  // namespace swimscope::events

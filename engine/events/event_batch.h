@@ -6,17 +6,18 @@
 
 namespace swimscope::events {
 
-/// What a mailbox holds at one take, in order.
+/// The events removed from an EventQueue by one take(), in order.
 struct EventBatch {
     std::vector<EventRecord> records;
-    /// Reports dropped since the last take (samples and traces first).
+    /// Number of events dropped since the last take(). Samples and traces are dropped first.
     std::uint64_t dropped = 0;
 };
 
-/// Nothing when it tells of something else.
+/// Returns the record's bulk join event, or null if it contains a different event.
 const swim::JoinedBatch* asBulkJoin(const EventRecord& record);
 
-/// For whoever keeps a row for each member: of many who came at once each has a report of its own.
+/// Replaces each bulk join event with one event per node, for consumers that display a row for
+/// each.
 void expandBulkJoins(std::vector<EventRecord>& records);
 
 }  // namespace swimscope::events

@@ -8,14 +8,15 @@ namespace swimscope::events {
 
 namespace {
 
-/// The sample that a later one of the same node replaces; an asked-for ping is an answer, not one.
+/// Returns the record's RTT sample, or null. Results of user-requested pings are not samples and
+/// are never merged.
 const swim::ProbeAnswered* asRttSample(const EventRecord& record) {
     const auto* event = std::get_if<swim::Event>(&record.event);
     const auto* probe = event ? std::get_if<swim::ProbeAnswered>(event) : nullptr;
     return probe && probe->kind != swim::ProbeKind::Application ? probe : nullptr;
 }
 
-/// Of a watcher: what comes again anyway, or was told before.
+/// Identifies poller events that may be dropped because they are periodic or duplicates.
 struct IsPollerSample {
     bool operator()(const poller::PingCompleted&) const { return true; }
     bool operator()(const poller::InputRejected&) const { return true; }
@@ -27,7 +28,7 @@ struct IsPollerSample {
     }
 };
 
-/// What may be lost without anybody believing something wrong.
+/// Returns true if the event can be dropped without leaving the consumer in an inconsistent state.
 bool isSample(const EventRecord& record) {
     if (const auto* pollerEvent = std::get_if<poller::PollerEvent>(&record.event)) {
         return std::visit(IsPollerSample(), *pollerEvent);
@@ -44,7 +45,7 @@ bool isSample(const EventRecord& record) {
                      std::holds_alternative<swim::Rejected>(*event));
 }
 
-/// The payload of a report that a peer decides the size of, and where its loss is told.
+/// Points to an event's peer-supplied payload and to its count of truncated bytes.
 struct Payload {
     base::Bytes* bytes = nullptr;
     std::size_t* omitted = nullptr;
@@ -62,7 +63,7 @@ Payload findPayload(EventRecord& record) {
     return user == nullptr ? Payload{} : Payload{&user->payload, &user->omitted};
 }
 
-/// What a report holds beside its place in the queue, as far as it can be much: names are short.
+/// Estimates the heap memory used by an event. Ignores small fields such as names.
 std::size_t estimateSize(const EventRecord& record) {
     if (const auto* listing = std::get_if<MemberListing>(&record.event)) {
         return listing->members.size() * sizeof(swim::Member);
@@ -129,7 +130,7 @@ std::uint64_t EventQueue::dropped() {
     return m_droppedBefore + m_pending.dropped;
 }
 
-/// Only the last status counts: it takes the place of the one that waits.
+/// Stores a StatusUpdated event, replacing any pending one. Returns false for other events.
 bool EventQueue::replaceStatus(EventRecord& record) {
     if (!std::holds_alternative<StatusUpdated>(record.event)) {
         return false;
@@ -147,7 +148,7 @@ void EventQueue::store(EventRecord record) {
     if (replaceStatus(record)) {
         return;
     }
-    // While the reader keeps up every sample is worth its place in a chart.
+    // Keep all RTT samples for the charts as long as the consumer keeps up.
     const bool halfFull = m_pending.records.size() >= m_capacity / 2;
     if (halfFull && merge(record)) {
         return;
@@ -155,7 +156,8 @@ void EventQueue::store(EventRecord record) {
     truncatePayload(record);
     if (isFull(estimateSize(record))) {
         dropSamples();
-        // Dropping a handful each time would make every put walk the whole queue.
+        // Require an eighth of the queue to be free. Otherwise, nearly every put() would scan the
+        // whole queue.
         if (isFull(estimateSize(record) + m_maxBytes / 8) ||
             m_pending.records.size() + m_capacity / 8 > m_capacity) {
             overflow(record);
@@ -167,12 +169,13 @@ void EventQueue::store(EventRecord record) {
 }
 
 bool EventQueue::isFull(std::size_t incomingBytes) const {
-    // One report alone may be larger than all the room there is, such as the table.
+    // Always admit one event, because a member list alone may exceed the byte limit.
     const bool overByteLimit = m_bytes > 0 && m_bytes + incomingBytes > m_maxBytes;
     return overByteLimit || m_pending.records.size() >= m_capacity;
 }
 
-/// Half of the room is for whole payloads, the other for the beginnings of the rest.
+/// Truncates the payload once half of the byte limit is used, which reserves the other half for
+/// truncated payloads.
 void EventQueue::truncatePayload(EventRecord& record) const {
     const Payload payload = findPayload(record);
     if (payload.bytes == nullptr || payload.bytes->size() <= kTruncatedPayloadSize ||

@@ -11,29 +11,30 @@
 
 namespace swimscope::events {
 
-/// The one queue between the engine thread and whoever watches, and the one mutex. Bounded, in
-/// reports and in bytes: transitions, messages and outcomes are kept; RTT samples of one node merge
-/// into the latest, samples and rejections go first; payloads beyond the budget of bytes are cut to
-/// kTruncatedPayloadSize; if what must be kept would still overflow, everything becomes one resync
-/// Roster and the loss is counted.
+/// Bounded, thread-safe queue that carries events from the engine thread to the consumer. It is
+/// limited in both events and bytes. Under pressure, it merges each node's RTT samples, truncates
+/// payloads to kTruncatedPayloadSize, and drops samples and rejections, while preserving state
+/// changes, messages and results. If it still overflows, it replaces its contents with one
+/// MemberListing for resynchronization and counts the loss.
 class EventQueue {
 public:
     using Snapshot = std::function<MemberListing()>;
 
-    /// What is left of a payload for which there is no room.
+    /// Size in bytes to which payloads are truncated when the queue runs out of space.
     static constexpr std::size_t kTruncatedPayloadSize = 512;
 
-    /// `capacity` reports of `maxBytes`; `snapshot` makes the resync roster on the engine thread
-    /// and must not call back; `onWake` is called at most once per drained batch, on the putting
-    /// thread, and must only wake a loop.
+    /// Creates a queue for up to `capacity` events and `maxBytes` bytes. `snapshot` builds the
+    /// resync listing on the engine thread and must not call into the queue. `onWake` runs on the
+    /// producer thread at most once per batch and must only wake an event loop.
     EventQueue(std::size_t capacity, std::size_t maxBytes, Snapshot snapshot,
                std::function<void()> onWake);
 
-    /// Engine thread.
+    /// Appends an event. Call from the engine thread.
     void put(EventRecord record);
-    /// Any one thread: swaps the waiting reports into `batch`; false when there are none.
+    /// Swaps the pending events into `batch`. Returns false if there are none. Call from a single
+    /// consumer thread.
     bool take(EventBatch& batch);
-    /// All reports ever dropped. Any thread.
+    /// Returns the total number of dropped events. Thread-safe.
     std::uint64_t dropped();
 
 private:
@@ -53,11 +54,11 @@ private:
     std::function<void()> m_onWake;
     std::mutex m_mutex;
     EventBatch m_pending;
-    /// Of the waiting reports, as sizeOf() counts.
+    /// Total size of the pending events according to estimateSize().
     std::size_t m_bytes = 0;
-    /// Where the waiting RTT sample of a node is, once the queue is half full.
+    /// Index of each node's pending RTT sample. Maintained once the queue is half full.
     std::map<SampleKey, std::size_t> m_samples;
-    /// Where the status waits that the next one replaces.
+    /// Index of the pending StatusUpdated event, which the next one replaces.
     std::optional<std::size_t> m_status;
     std::uint64_t m_droppedBefore = 0;
     bool m_wakePending = false;

@@ -23,11 +23,12 @@
 
 namespace swimscope::events {
 
-/// Which node's opinion a report is. 0 is the session's own member; demo nodes count from 1.
+/// Identifies the node that an event comes from. 0 is the local node; demo nodes are numbered from
+/// 1.
 using ObserverId = std::uint32_t;
 
-/// The largest payloads in bytes that our dialect can send each way, after everything that it, the
-/// label and encryption put around them.
+/// Maximum payload sizes in bytes per delivery method, after the overhead of the application
+/// protocol, label and encryption.
 struct PayloadLimitsByKind {
     swim::PayloadLimits raw;
     /// In the Swimscope envelope, with the longest content type that Swimscope sends.
@@ -36,7 +37,7 @@ struct PayloadLimitsByKind {
     bool operator==(const PayloadLimitsByKind&) const = default;
 };
 
-/// The session is up: who we are and where others find us.
+/// The session has started. Contains the local node's name and advertised address.
 struct SessionStarted {
     std::string name;
     base::Endpoint address;
@@ -45,7 +46,7 @@ struct SessionStarted {
     bool encrypted = false;
     PayloadLimitsByKind payloadLimits{};
 };
-/// A sentence about the session itself: a seed that is retried, a warning about an address.
+/// A message about the session itself, such as a seed retry or an address warning.
 struct SessionNotice {
     enum class Severity : std::uint8_t { Info, Warning, Error };
     Severity severity = Severity::Info;
@@ -53,66 +54,68 @@ struct SessionNotice {
     /// A successful join does not resolve this warning; it applies until the session ends.
     bool persistent = false;
 };
-/// About once a second while anything changes, and as the answer to the health command.
+/// Metrics of the local node. Emitted about once per second while they change, and in response to
+/// the health command.
 struct NodeMetrics {
     base::Shared<swim::Counters> counters;
-    /// Packets the mailbox dropped because nobody took them.
+    /// Number of events dropped because the event queue was not drained in time.
     std::uint64_t dropped = 0;
-    /// Datagrams the kernel dropped before we saw them.
+    /// Number of UDP packets dropped by the kernel.
     std::uint64_t lost = 0;
-    /// Rows of our table, by swim::State.
+    /// Number of nodes in the local member list, indexed by swim::State.
     std::array<std::uint64_t, 4> members{};
-    /// Of the command that asked; 0 for the schedule.
+    /// ID of the requesting command, or 0 for a periodic update.
     swim::CommandId id = 0;
-    /// Now: keys may come and go while the session runs.
+    /// Whether encryption is currently enabled. Keys can be added and removed during a session.
     bool encrypted = false;
     PayloadLimitsByKind payloadLimits{};
 };
-/// The whole table; answers the members command and repairs a mailbox that overflowed.
+/// The complete local member list. Emitted in response to the members command and after an event
+/// queue overflow.
 struct MemberListing {
     std::vector<swim::Member> members;
     swim::CommandId id = 0;
-    /// True when it replaces whatever was known of the table.
+    /// True if the consumer must replace its copy of the member list.
     bool resync = false;
-    /// True when that is because reports before it were lost.
+    /// True if the resync is caused by dropped events.
     bool lost = false;
 };
-/// A lab is seen from elsewhere or stands at another instant; the whole table follows.
+/// The lab's viewpoint or time position changed. A complete member list follows.
 struct ViewpointChanged {
     enum class Reason : std::uint8_t { OtherView, Jump };
     Reason reason = Reason::OtherView;
-    /// Who tells from here on; empty when everybody does, each under its own number.
+    /// Name of the node that subsequent events come from. Empty if all nodes emit events under
+    /// their own observer IDs.
     std::string name;
     base::Endpoint address;
-    /// What was told to have happened at this instant or later did not happen.
+    /// Events previously emitted for this time or later have been undone by a rewind.
     base::Instant undoneFrom = base::Instant::max();
-    /// The lab's time begins at its start, and is not the clock's.
+    /// True if times are simulated and count from the start of the lab.
     bool simulated = false;
 };
-/// A node of the embedded demo came up or went down.
+/// A node of the embedded demo started or stopped.
 struct DemoNode {
     std::string name;
     base::Endpoint address;
     bool running = false;
 };
-/// The session has ended, after a leave or a failure.
+/// The session has ended after a leave or a failure.
 struct SessionEnded {
     base::LocalizedText reason;
 };
 
-/// What is known of the cluster now, whenever that has changed; of several that wait only the last
-/// one is kept.
+/// The current cluster status, emitted on every change. The event queue keeps only the latest one.
 struct StatusUpdated {
     diagnosis::ClusterStatusRef status;
 };
-/// What the examination of a contact led to; `id` is that of the command that asked.
+/// Diagnosis from an endpoint check. `id` is the ID of the requesting command.
 struct EndpointDiagnosed {
     poller::PollerCommandId id = 0;
     base::Shared<diagnosis::EndpointDiagnosis> finding;
-    /// The session goes on without what was wrong, and says how.
+    /// True if the session worked around the problem and continues.
     bool autoFixed = false;
 };
-/// What watching has cost so far; about once a second while anything changes.
+/// Cumulative traffic counters of the poller. Emitted about once per second while they change.
 struct PollerMetrics {
     std::uint64_t fetches = 0;
     std::uint64_t failed = 0;
@@ -131,12 +134,12 @@ using SessionEvent =
                  diagnosis::Change, diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics,
                  ViewpointChanged, ConnectionState>;
 
-/// One thing that one observer learned at one moment. Thousands may wait for a reader: what is
-/// large and rare stands elsewhere (base::Shared).
+/// An event with its observer and timestamp. Thousands may be queued, so large, rare payloads are
+/// stored out of line (base::Shared).
 struct EventRecord {
     ObserverId observer = 0;
     base::Instant instant{};
-    /// The same moment on the wall.
+    /// Wall-clock time that corresponds to `instant`.
     std::chrono::system_clock::time_point wallTime;
     SessionEvent event;
 };

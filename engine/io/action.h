@@ -10,7 +10,8 @@
 #include "engine/base/time.h"
 #include "engine/io/exchange_id.h"
 
-/// What a protocol machine asks of whoever drives it. Actions are performed in order.
+/// Sends one UDP packet. Like the other actions in this file, it is a request from a StateMachine
+/// to its driver. The driver performs actions in order.
 namespace swimscope::io {
 
 struct SendDatagram {
@@ -18,8 +19,8 @@ struct SendDatagram {
     base::Bytes bytes;
 };
 
-/// Dial `to`; answered by streamOpened or, at the latest after `timeout`, streamFailed. `node` is
-/// the name of who is expected there, as far as known: a hint for transports that route by name.
+/// Opens a TCP connection to `to`. The driver responds with streamOpened(), or with streamFailed()
+/// within `timeout`. `node` is the expected node name, if known, for transports that route by name.
 struct OpenStream {
     ExchangeId id;
     base::Endpoint to;
@@ -27,28 +28,28 @@ struct OpenStream {
     std::string node = {};
 };
 
-/// What a stream may carry in place of bytes between two machines of one process.
+/// An object sent on a stream instead of bytes between two state machines in the same process.
 struct Payload {
     virtual ~Payload() = default;
-    /// Bytes it stands for.
+    /// Returns the encoded size in bytes.
     virtual std::size_t size() const = 0;
 };
 using PayloadRef = std::shared_ptr<const Payload>;
 
-/// Append bytes to a stream, or a payload where the machine was told that its driver takes them.
-/// Sends before streamOpened are kept until it is open.
+/// Writes bytes to a stream, or a payload if the driver supports payloads. Data sent before
+/// streamOpened() is buffered until the stream is open.
 struct SendOnStream {
     ExchangeId id;
     base::Bytes bytes;
     PayloadRef payload = nullptr;
 };
 
-/// Close after everything sent so far has left; no further input comes for this id.
+/// Closes a stream after flushing pending data. No further input is delivered for `id`.
 struct CloseStream {
     ExchangeId id;
 };
 
-/// Ask for all addresses of a host name; answered by resolved().
+/// Resolves a host name to all its addresses. The driver responds with resolved().
 struct Resolve {
     ResolveId id;
     std::string host;

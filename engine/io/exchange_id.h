@@ -5,14 +5,14 @@
 
 namespace swimscope::io {
 
-/// Names one stream between a machine and its driver. The machine numbers the streams that it opens
-/// (odd), the driver those that it accepts (even), so the two can never collide.
+/// Identifies a stream between a state machine and its driver. The state machine assigns odd IDs to
+/// outbound streams and the driver assigns even IDs to inbound ones, so they never collide.
 struct ExchangeId {
     std::uint64_t value = 0;
     auto operator<=>(const ExchangeId&) const = default;
 };
 
-/// Names one question to the resolver.
+/// Identifies a host name lookup.
 struct ResolveId {
     std::uint64_t value = 0;
     auto operator<=>(const ResolveId&) const = default;

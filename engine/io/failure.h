@@ -4,17 +4,17 @@
 
 #include "engine/base/localized_text.h"
 
-/// Why the network did not take or bring something, as far as this computer's system tells.
+/// Cause of a network error, as reported by the operating system.
 namespace swimscope::io {
 
 enum class Failure : std::uint8_t {
-    Refused,             ///< the host is there, and nothing listens on the port
-    Unreachable,         ///< no way to that host, or the host does not exist
-    NoNetwork,           ///< this computer has no way to any such address
-    Forbidden,           ///< this computer's own rules do not let it out
-    TimedOut,            ///< nobody said anything
-    Reset,               ///< a connection that stood was broken off
-    AddressUnavailable,  ///< our own address is no longer one of this computer
+    Refused,             ///< The host is up, but the port is closed.
+    Unreachable,         ///< There is no route to the host, or it does not exist.
+    NoNetwork,           ///< This host has no route to that network.
+    Forbidden,           ///< A local firewall rule blocks the traffic.
+    TimedOut,            ///< No response arrived in time.
+    Reset,               ///< An established connection was reset.
+    AddressUnavailable,  ///< The bound address no longer belongs to this host.
     Other,
 };
 

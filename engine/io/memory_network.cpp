@@ -16,16 +16,16 @@ namespace {
 
 using Link = std::pair<base::Endpoint, base::Endpoint>;
 
-/// Mapped IPv4 leads to the same place as plain IPv4.
+/// Converts an IPv4-mapped address to plain IPv4, so that both forms find the same host.
 base::Endpoint normalize(const base::Endpoint& at) {
     return {at.ip.unmapped(), at.port};
 }
 
 struct Host {
-    /// Among all, in the order in which they came.
+    /// Index in order of attachment.
     std::size_t number = 0;
     base::Endpoint address;
-    /// Nothing once it is detached.
+    /// Null after the host is detached.
     StateMachine* machine = nullptr;
     std::function<void(base::Instant)> onDrained;
     bool draining = false;
@@ -43,7 +43,7 @@ struct ScheduledTask {
     }
 };
 
-/// One end of a stream; no host is nobody.
+/// One end of a stream. `host` is null if the connection has no peer.
 struct StreamEnd {
     Host* host = nullptr;
     ExchangeId id;
@@ -82,16 +82,16 @@ struct MemoryNetwork::Impl {
     MemoryNetwork& network;
     base::Random random;
     base::Instant now{std::chrono::hours(1)};
-    /// In the order in which they came, which decides who is woken first.
+    /// In order of attachment, which is also the order in which timers fire.
     std::vector<std::unique_ptr<Host>> hosts;
     std::map<base::Endpoint, Host*> hostsByAddress;
     std::priority_queue<ScheduledTask> pending;
     std::uint64_t order = 0;
-    /// Each open end, with the one at its other side.
+    /// Maps each open stream end to the opposite end.
     std::map<StreamEnd, StreamEnd> streams;
     std::set<Link> cutDatagrams;
     std::set<Link> cutStreams;
-    /// What machines write to whoever is not in the network.
+    /// Bytes written on streams opened by exchange().
     std::map<StreamEnd, base::Bytes> externalOutput;
 };
 
@@ -184,7 +184,7 @@ void MemoryNetwork::Impl::perform(Host& from, const OpenStream& open) {
     const StreamEnd other{to, ExchangeId{to->lastAccepted += 2}};
     streams[end] = other;
     streams[other] = end;
-    // A dialled stream comes from a port of its own.
+    // Outbound connections use an ephemeral source port.
     const base::Endpoint source{from.address.ip, 40000};
     schedule(network.delay, [this, other, source] {
         deliver(*other.host, [this, other, source](StateMachine& machine) {

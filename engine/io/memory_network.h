@@ -14,55 +14,59 @@
 
 namespace swimscope::io {
 
-/// A network in memory, in a time that moves only when it is told to: minutes of a cluster pass in
-/// milliseconds, and the same seed with the same machines gives the same run. For tests of programs
-/// that have machines, with the faults that networks have. Everything is called on one thread.
+/// In-memory network with virtual time and fault injection, for testing state machines. Minutes of
+/// cluster time take milliseconds, and runs are deterministic for a given seed and set of machines.
+/// Single-threaded.
 class MemoryNetwork {
 public:
-    /// The seed decides which datagrams are lost.
+    /// `seed` determines which packets are lost.
     explicit MemoryNetwork(std::uint64_t seed);
     ~MemoryNetwork();
 
-    /// How long a datagram, or a piece of a stream, is under way.
+    /// One-way latency of packets and stream data.
     base::Duration delay = std::chrono::milliseconds(1);
-    /// Of datagrams, 0 to 100.
+    /// UDP packet loss, from 0 to 100.
     std::uint32_t lossPercent = 0;
-    /// What host names lead to; others are not found.
+    /// Host name table. Names that are not listed fail to resolve.
     std::map<std::string, std::vector<base::Endpoint>> names;
-    /// Sees every datagram that is sent; the bytes are borrowed for the call.
+    /// Called for every packet that is sent. The bytes are valid only during the call.
     std::function<void(const base::Endpoint& from, const base::Endpoint& to, base::BytesView)>
         onPacket;
 
     base::Instant now() const;
 
-    /// Puts a machine at an address that nobody has. `onDrained` is called after every input, with
-    /// all actions done, so that the owner can take the events; it may give the machine new work.
-    /// The machine must live until it is detached or the network is gone.
+    /// Attaches a state machine at an unused address. `onDrained` is called after each input, once
+    /// all actions are performed; it may take events and submit new work. The machine must stay
+    /// alive until it is detached or the network is destroyed.
     void attach(const base::Endpoint& at, StateMachine& machine,
                 std::function<void(base::Instant)> onDrained);
-    /// Takes it away as kill -9 does: nothing more is said, and its streams break.
+    /// Removes a state machine abruptly, like kill -9. Its streams are reset.
     void detach(const base::Endpoint& at);
-    /// The owner changed the machine itself (a start, a command): does its actions.
+    /// Performs pending actions. Call after using the state machine directly, such as to start it
+    /// or submit a command.
     void flush(const base::Endpoint& at);
 
-    /// As SIGSTOP and SIGCONT: what comes in meanwhile waits.
+    /// Pauses a state machine like SIGSTOP. Its input is queued until thaw().
     void freeze(const base::Endpoint& at);
     void thaw(const base::Endpoint& at);
-    /// Datagrams between the two vanish; streams still work.
+    /// Drops UDP packets between the two addresses. Streams are unaffected.
     void cutDatagrams(const base::Endpoint& a, const base::Endpoint& b);
-    /// Datagrams vanish and new streams time out; those that are open live on.
+    /// Drops packets and times out new streams between the two addresses. Open streams keep
+    /// working.
     void cut(const base::Endpoint& a, const base::Endpoint& b);
-    /// Undoes every cut.
+    /// Restores all links that were cut.
     void heal();
 
-    /// A datagram from somebody who is not in the network.
+    /// Delivers a packet from an address outside the network.
     void inject(const base::Endpoint& at, const base::Endpoint& from, base::BytesView bytes);
-    /// A whole stream from such a one, which ends at once: what the machine wrote back by then.
+    /// Opens a stream from an outside address, sends `request` and closes it. Returns the bytes
+    /// that the state machine wrote in response.
     base::Bytes exchange(const base::Endpoint& at, const base::Endpoint& from,
                          base::BytesView request);
 
     void run(base::Duration duration);
-    /// True when `done` came to hold within `ceiling`; it is asked whenever something happened.
+    /// Runs until `done` returns true or `timeout` elapses, and returns the last result of `done`.
+    /// The predicate is evaluated after every step.
     bool runUntil(const std::function<bool()>& done, base::Duration timeout);
 
 private:

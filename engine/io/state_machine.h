@@ -13,49 +13,49 @@
 
 namespace swimscope::io {
 
-/// A protocol as a value: inputs with the time they happened, actions out, one deadline. It owns no
-/// clock, socket, thread, lock or entropy, so the same object code runs on real sockets, in a
-/// simulation and under a fuzzer.
-///
-/// After any input the caller drains takeActions(), then the machine's events, then asks
-/// deadline(). `now` never goes backwards. Early or repeated expire() is harmless. No input throws.
+/// Interface of a sans-I/O protocol implementation. It takes timestamped inputs and produces
+/// actions and one deadline. It owns no clock, socket, thread, lock or entropy source, so the same
+/// code runs on real sockets, in the simulator and under a fuzzer.
+/// After each input, the caller drains takeActions(), then the events, and then reads deadline().
+/// `now` must never decrease. Early or repeated calls to expire() are harmless. Inputs never throw.
 class StateMachine {
 public:
     virtual ~StateMachine() = default;
 
-    /// One UDP datagram; the bytes are borrowed for the call.
+    /// Handles a received UDP packet. `bytes` is valid only during the call.
     virtual void datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) = 0;
-    /// A datagram to this address could not be handed to the network.
+    /// Called when a UDP packet to `to` could not be sent.
     virtual void datagramFailed(base::Instant now, const base::Endpoint& to,
                                 const NetworkError& error) = 0;
 
-    /// A stream asked for by OpenStream is up.
+    /// Called when a stream requested with OpenStream is connected.
     virtual void streamOpened(base::Instant now, ExchangeId id) = 0;
-    /// A peer has dialled us.
+    /// Called when a peer has opened an inbound stream.
     virtual void streamAccepted(base::Instant now, ExchangeId id, const base::Endpoint& from) = 0;
     virtual void streamData(base::Instant now, ExchangeId id, base::BytesView bytes) = 0;
-    /// In place of streamData, from a peer in the same process.
+    /// Called instead of streamData() for a Payload from a peer in the same process.
     virtual void streamPayload(base::Instant now, ExchangeId id, const PayloadRef& payload) {
         static_cast<void>(now);
         static_cast<void>(id);
         static_cast<void>(payload);
     }
-    /// The peer will send no more; we still may.
+    /// Called when the peer has closed its sending side. The stream is still writable.
     virtual void streamEnded(base::Instant now, ExchangeId id) = 0;
-    /// Dialling, reading or writing failed; the stream is gone.
+    /// Called when connecting, reading or writing failed. The stream no longer exists.
     virtual void streamFailed(base::Instant now, ExchangeId id, const NetworkError& error) = 0;
 
-    /// Answer to Resolve; an empty list comes with a reason.
+    /// Delivers the result of a Resolve action. If `addresses` is empty, `reason` describes the
+    /// failure.
     virtual void resolved(base::Instant now, ResolveId id,
                           std::span<const base::Endpoint> addresses,
                           const base::LocalizedText& reason) = 0;
 
     virtual void expire(base::Instant now) = 0;
-    /// When expire() is wanted next; nothing while the machine only waits for input.
+    /// Returns when expire() must be called next, or nullopt if no timer is pending.
     virtual std::optional<base::Instant> deadline() const = 0;
 
-    /// Moves the actions asked for since the last call into `out` (cleared first; its storage is
-    /// reused).
+    /// Replaces the contents of `out` with the actions queued since the last call, reusing its
+    /// storage.
     virtual void takeActions(std::vector<Action>& out) = 0;
 };
 

@@ -11,12 +11,12 @@
 
 namespace swimscope::io {
 
-/// Timers of one machine, by key: set, cancel, take the next due one. Timers due at the same
-/// instant come in the order in which they were set, so that a run can be repeated.
+/// Keyed one-shot timers for a state machine. Timers with equal deadlines fire in the order in
+/// which they were set, which keeps runs deterministic.
 template <typename Key>
 class TimerTable {
 public:
-    /// Replaces a timer of the same key.
+    /// Sets a timer, replacing any timer with the same key.
     void set(const Key& key, base::Instant when) {
         cancel(key);
         const Slot slot{when, ++m_sequence};
@@ -38,10 +38,12 @@ public:
     bool contains(const Key& key) const { return m_byKey.contains(key); }
     std::size_t size() const { return m_byKey.size(); }
 
-    /// Asked after every input, so it is not looked up in the tree.
+    /// Returns the earliest deadline, or nullopt if no timer is set. Cached, because it is read
+    /// after every input.
     std::optional<base::Instant> next() const { return m_next; }
 
-    /// Removes and returns the first timer that is due at `now`.
+    /// Removes the earliest timer that is due at `now` and returns its key, or nullopt if none is
+    /// due.
     std::optional<Key> takeDue(base::Instant now) {
         if (!m_next || *m_next > now) {
             return std::nullopt;

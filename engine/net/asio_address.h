@@ -8,12 +8,12 @@
 
 #include "engine/base/address.h"
 
-/// Between our addresses and Asio's; the only place that knows both.
+/// Conversions between base::IpAddress and Asio address types.
 namespace swimscope::net {
 
-/// Nothing for an address of an odd length. Mapped IPv4 becomes plain IPv4.
+/// Returns nullopt if the address has an invalid length. Mapped IPv4 becomes plain IPv4.
 std::optional<asio::ip::address> toAsio(const base::IpAddress& ip);
-/// Mapped IPv4 becomes plain IPv4: a dual-stack socket is our affair, not the machine's.
+/// Mapped IPv4 becomes plain IPv4, which hides dual-stack sockets from the state machine.
 base::IpAddress fromAsio(const asio::ip::address& address);
 
 template <typename AsioEndpoint>
@@ -21,8 +21,8 @@ base::Endpoint fromAsio(const AsioEndpoint& endpoint) {
     return {fromAsio(endpoint.address()), endpoint.port()};
 }
 
-/// An address for a socket of the given family: IPv4 is mapped for an IPv6 socket. Nothing when the
-/// socket cannot reach it.
+/// Converts an address for use with a socket of the given family, mapping IPv4 for an IPv6 socket.
+/// Returns nullopt if the socket cannot reach it.
 std::optional<asio::ip::address> toSocketFamily(const base::IpAddress& ip, bool socketIsV6);
 
 }  // namespace swimscope::net

@@ -7,7 +7,7 @@
 
 namespace swimscope::net {
 
-/// TCP and UDP of one address, on the same port.
+/// A TCP listener and a UDP socket bound to the same address and port.
 struct BoundSocket {
     asio::ip::tcp::acceptor acceptor;
     asio::ip::udp::socket udp;

@@ -25,7 +25,7 @@ void putU16(base::Bytes& out, std::uint16_t value) {
     out.push_back(static_cast<std::uint8_t>(value));
 }
 
-/// Reads forward; every read that would pass the end marks it damaged and yields zeros.
+/// Sequential reader. A read past the end sets the failed flag and returns zeros.
 class Reader {
 public:
     explicit Reader(base::BytesView bytes) : m_bytes(bytes) {}
@@ -48,7 +48,7 @@ public:
         return part;
     }
 
-    /// Names are not followed, only stepped over; a compression pointer ends one.
+    /// Skips a name without following compression pointers.
     void skipName() {
         while (!m_failed) {
             const base::BytesView length = take(1);
@@ -68,8 +68,8 @@ private:
     bool m_failed = false;
 };
 
-/// The name that begins there; "" when it is damaged. A pointer leads to the front and every label
-/// makes the name longer, so that it ends.
+/// Decodes the name at offset `at`, or returns "" if it is malformed. Always terminates, because
+/// pointers must point backward and the name length is bounded.
 std::string readName(base::BytesView message, std::size_t at) {
     std::string name;
     while (at < message.size() && message[at] != 0 && name.size() <= kMaxHostName) {
@@ -103,7 +103,7 @@ void readRecord(base::BytesView message, Reader& reader, DnsAnswer& out) {
     if (address && out.addresses.size() < kMaxResolved) {
         out.addresses.push_back(*base::IpAddress::fromBytes(data));
     }
-    // Priority, weight, port, and the host's name.
+    // SRV data consists of priority, weight, port and target name.
     if (type == kTypeSrv && data.size() > 6 && out.services.size() < kMaxResolved) {
         const auto at = static_cast<std::size_t>(data.data() - message.data());
         out.services.push_back(

@@ -9,21 +9,21 @@
 #include "engine/base/bytes.h"
 #include "engine/base/result.h"
 
-/// The little of DNS (RFC 1035) that joining needs: an ANY question and the addresses in its
-/// answer, as memberlist asks (protocol.md 6.1), or the question where a service is (RFC 2782).
-/// Without the two length bytes of DNS over TCP.
+/// Minimal DNS codec (RFC 1035) for resolving seeds: ANY queries as memberlist sends them
+/// (protocol.md 6.1), and SRV queries (RFC 2782). Messages exclude the two-byte length prefix of
+/// DNS over TCP.
 namespace swimscope::net {
 
-/// "_gossip._tcp.example.org" names a service and not a host.
+/// Returns true for an SRV name such as "_gossip._tcp.example.org".
 inline bool isServiceName(std::string_view name) {
     return name.starts_with('_');
 }
 
-/// Asks for SRV records of a service, for all of a host. An error when the name has an empty label,
-/// a label over 63 bytes or more than 253 in all.
+/// Encodes an SRV query for a service name or an ANY query for a host name. Fails if a label is
+/// empty or over 63 bytes, or if the name is over 253 bytes.
 base::Result<base::Bytes> encodeQuery(std::uint16_t id, std::string_view name);
 
-/// Where one instance of a service is.
+/// Host and port from an SRV record.
 struct SrvTarget {
     std::string host;
     std::uint16_t port = 0;
@@ -34,8 +34,8 @@ struct DnsAnswer {
     std::vector<SrvTarget> services;
 };
 
-/// The A, AAAA and SRV records of the answer section; other records are skipped. An error when the
-/// answer is not one to `id`, says failure, or is damaged.
+/// Extracts the A, AAAA and SRV records from the answer section. Fails if the response does not
+/// match `id`, reports an error or is malformed.
 base::Result<DnsAnswer> decodeAnswer(base::BytesView message, std::uint16_t id);
 
 }  // namespace swimscope::net

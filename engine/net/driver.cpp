@@ -48,8 +48,8 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
     void onStreamEnded(io::ExchangeId id) override;
     void onStreamFailed(io::ExchangeId id, const io::NetworkError& error) override;
 
-    /// Peers tell link-local addresses without an interface: it is the one where we last met such
-    /// an address.
+    /// Adds a scope ID to a link-local address. Peers advertise none, so the most recently seen one
+    /// is used.
     base::Endpoint withScopeId(base::Endpoint at);
     void drainAndArm(base::Instant now);
     void drain(base::Instant now);
@@ -67,20 +67,20 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
     std::optional<base::Instant> armed;
     std::uint64_t timerGeneration = 0;
     Resolver resolver;
-    /// The first is the one that datagrams leave by, as long as it can reach their address.
+    /// Packets are sent through the first channel that can reach the destination.
     std::vector<std::unique_ptr<UdpChannel>> udpChannels;
     TcpChannel tcpChannel;
     std::uint32_t lastScopeId = 0;
     std::vector<io::Action> actions;
     bool draining = false;
-    /// Expires with the driver, for what is still posted then.
+    /// Lifetime token that lets pending handlers detect that the driver was destroyed.
     std::shared_ptr<Impl*> self = std::make_shared<Impl*>(this);
 };
 
 void Driver::Impl::onDatagram(base::Instant now, const base::Endpoint& from,
                               base::BytesView bytes) {
     machine.datagram(now, withScopeId(from), bytes);
-    // The timer is armed once for the whole batch.
+    // onDatagramsDone() arms the timer once for the whole batch.
     drain(now);
 }
 
@@ -127,8 +127,8 @@ void Driver::Impl::drainAndArm(base::Instant now) {
     arm();
 }
 
-/// Does what the machine asks for and shows its owner the events, until both are quiet. The owner
-/// may give the machine new work meanwhile.
+/// Performs actions and calls `onDrained` until no actions remain. The callback may submit new
+/// work.
 void Driver::Impl::drain(base::Instant now) {
     if (draining) {
         return;
@@ -204,7 +204,7 @@ void Driver::Impl::arm() {
     timer.expires_after(std::max(base::Duration::zero(), *deadline - loop.now()));
     timer.async_wait([weak = std::weak_ptr<Impl*>(self), round](const asio::error_code& error) {
         const auto alive = weak.lock();
-        // A wait that was already due when it was replaced still comes with success.
+        // A timer that had already expired when it was replaced still completes without an error.
         if (alive && !error && (*alive)->timerGeneration == round) {
             (*alive)->expire();
         }

@@ -13,11 +13,12 @@ namespace swimscope::net {
 
 inline constexpr const char* kResolvConf = "/etc/resolv.conf";
 
-/// Carries bytes between sockets and a machine: performs its actions, arms its one timer. After
-/// every input, with all actions done, `onDrained` is called so that the owner can take the events.
-/// `resolvConf` is the file that names the DNS server for seeds. Lives on the loop's thread.
-/// Destroying it closes every socket at once, without a word to peers; a forked child that
-/// does so leaves its parent deaf, and ends with _exit() instead.
+/// Runs a state machine on real sockets: delivers input, performs its actions and arms its timer.
+/// After each input, once all actions are performed, `onDrained` is called so that the owner can
+/// take the events. `resolvConf` is the file that names the DNS server for seeds. Use only on the
+/// loop's thread.
+/// The destructor closes all sockets without notifying peers. A forked child must call _exit()
+/// instead of destroying the driver, or its parent stops receiving.
 class Driver {
 public:
     Driver(Loop& loop, std::unique_ptr<Sockets> sockets, io::StateMachine& machine,
@@ -27,14 +28,16 @@ public:
 
     /// Starts receiving.
     void start();
-    /// The owner changed the machine itself (start, a command): do its actions, re-arm its timer.
+    /// Performs pending actions and re-arms the timer. Call after using the state machine directly,
+    /// such as to start it or submit a command.
     void flush();
-    /// Whether a stream that was dialled here comes from that address; for whoever accepts it in
-    /// the same process.
+    /// Returns true if one of this driver's outbound streams has the local address `from`. Lets an
+    /// acceptor in the same process identify the caller.
     bool hasOutboundFrom(const base::Endpoint& from) const;
-    /// True when every byte handed to a stream has left and no stream is open.
+    /// Returns true if all stream data has been sent and no stream is open.
     bool isIdle() const;
-    /// Datagrams that the kernel threw away because we did not take them in time, or could not use.
+    /// Returns the number of UDP packets that the kernel dropped because the receive buffer was
+    /// full or they were invalid.
     std::uint64_t droppedPackets() const;
 
 private:

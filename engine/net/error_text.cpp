@@ -8,7 +8,7 @@ namespace swimscope::net {
 
 namespace {
 
-/// Asio keeps the system's errors in a category of its own, which equals none of std::errc.
+/// Asio uses its own category for system errors, which never compares equal to std::errc.
 std::error_code toSystemCategory(const std::error_code& error) {
     return error.category() == asio::error::get_system_category()
                ? std::error_code(error.value(), std::system_category())

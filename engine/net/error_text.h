@@ -7,11 +7,11 @@
 
 namespace swimscope::net {
 
-/// What the system says went wrong: what operators meet every day in the window's language, the
-/// rest in the system's own words.
+/// Describes a system error. Common network errors are translatable; the rest use the system's
+/// message.
 base::Phrase describeError(const std::error_code& error);
 
-/// The same, with what it means for whoever wanted to send.
+/// Converts a system error to a failure category and a description.
 io::NetworkError toNetworkError(const std::error_code& error);
 
 }  // namespace swimscope::net

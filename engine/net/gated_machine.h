@@ -15,28 +15,30 @@
 
 namespace swimscope::net {
 
-/// A machine behind a gate, for the driver a machine like any other: what the gate says happens to
-/// everything that goes in or out, and the machine itself can be stopped. Has no clock and no
-/// socket of its own, so it is the same under a test as on the wire.
+/// Decorator that injects faults into a state machine. A TrafficGate decides the loss and delay of
+/// all its traffic, and the machine can be paused. It has no clock or socket, so it behaves the
+/// same in tests and on a real network.
 class GatedMachine final : public io::StateMachine {
 public:
-    /// Both outlive it.
+    /// `inner` and `gate` must outlive this object.
     GatedMachine(io::StateMachine& inner, TrafficGate& gate);
 
-    /// To be called before the inner machine is spoken to by anybody but the driver.
+    /// Advances the current time. Call before using the inner machine directly.
     void setNow(base::Instant now) { m_now = std::max(m_now, now); }
-    /// As a stopped process: neither inputs nor timers are handled; the sockets go on taking.
+    /// Simulates a stopped process. Inputs are queued and timers do not fire.
     void setPaused(base::Instant now, bool paused);
     bool paused() const { return m_paused; }
-    /// As a network card that passes nothing for a while, and then everything. Timers go on.
+    /// Simulates a stalled network interface. Traffic is queued until it is unblocked, but timers
+    /// keep firing.
     void setBlocked(base::Instant now, bool blocked);
     bool blocked() const { return m_blocked; }
-    /// What still waits may be handled at once: the machine is no longer late.
+    /// Makes all delayed inputs ready immediately.
     void clearInputDelay(base::Instant now);
-    /// A datagram that is held will not pass, or later. False when none is held under the ticket.
+    /// Drop or further delay the held packet with this ticket. Both return false if there is no
+    /// such packet.
     bool drop(std::uint64_t ticket);
     bool delay(std::uint64_t ticket, base::Duration by);
-    /// Datagrams that had no room while the machine did not take them.
+    /// Returns the number of packets dropped because a queue was full.
     std::uint64_t overflowCount() const { return m_overflowCount; }
 
     void datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) override;
@@ -84,14 +86,14 @@ private:
     bool m_blocked = false;
     DelayQueue m_outgoing;
     DelayQueue m_incoming;
-    /// Inputs that have arrived and that the machine has not handled.
+    /// Inputs that have passed the gate but that the inner machine has not handled yet.
     std::deque<Input> m_inbox;
     std::size_t m_inboxBytes = 0;
     base::Instant m_lastReady{};
     std::uint64_t m_overflowCount = 0;
     std::vector<io::Action> m_innerActions;
     std::vector<io::Action> m_passed;
-    /// Asked for while blocked.
+    /// Actions queued while blocked.
     std::vector<io::Action> m_outbox;
 };
 

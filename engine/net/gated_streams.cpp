@@ -92,7 +92,7 @@ void GatedStreams::add(base::Instant now, ExchangeId id, bool isOutgoing, std::s
     advance(now, id);
 }
 
-/// Asks the gate about what it has not let through yet, in order.
+/// Asks the gate for the delay of each unscheduled segment, in order.
 void GatedStreams::scheduleSegments(base::Instant now, StreamPeerId party, Direction& direction,
                                     bool isOutgoing) {
     for (Segment& segment : direction.segments) {
@@ -133,7 +133,7 @@ void GatedStreams::flushOutgoing(base::Instant now, ExchangeId id, Stream& strea
     if (!stream.closed) {
         return;
     }
-    // What cannot get through when the machine gives the stream up never will.
+    // Discard segments that are still blocked when the state machine closes the stream.
     if (!segments.empty() && !segments.front().readyAt) {
         segments.clear();
     }

@@ -12,17 +12,17 @@
 
 namespace swimscope::net {
 
-/// Streams that pass a gate: every piece in its order, as late as the gate says. What cannot pass
-/// waits and is tried again, as TCP does, until whoever waits for it gives up.
+/// Applies a TrafficGate to streams. Segments stay in order and are delayed as the gate decides. A
+/// blocked segment is retried, like a TCP retransmission, until the stream is closed or times out.
 class GatedStreams {
 public:
     using Deliver = std::function<void(base::Instant now)>;
-    /// Where things go when they have passed.
+    /// Destinations for traffic that has passed the gate.
     struct Callbacks {
         std::function<void(io::Action action)> toSockets;
-        /// An input of so many bytes for the machine, about this stream.
+        /// Queues an input of `bytes` bytes for the state machine.
         std::function<void(std::size_t bytes, Deliver deliver)> toMachine;
-        /// Dialling was not answered in time.
+        /// Reports a stream that timed out while dialing or was reset.
         std::function<void(base::Instant now, io::ExchangeId id, const io::NetworkError& error)>
             failed;
     };
@@ -30,30 +30,30 @@ public:
     GatedStreams(TrafficGate& gate, Callbacks callbacks)
         : m_gate(gate), m_callbacks(std::move(callbacks)) {}
 
-    // What the machine asks for.
+    // Actions from the state machine.
     void open(base::Instant now, io::OpenStream action);
     void send(base::Instant now, io::SendOnStream action);
     void close(base::Instant now, io::CloseStream action);
 
-    // What the sockets tell.
+    // Input from the sockets.
     void handleAccepted(base::Instant now, io::ExchangeId id, const base::Endpoint& from,
                         Deliver deliver);
     void handleInput(base::Instant now, io::ExchangeId id, std::size_t bytes, Deliver deliver);
-    /// Breaks it off at our end, and tells the machine why.
+    /// Closes the stream locally and reports `error` to the state machine.
     void resetStream(base::Instant now, io::ExchangeId id, const io::NetworkError& error);
-    /// The socket is gone; what has arrived before is still handed on.
+    /// Handles a failed socket. Data that arrived earlier is still delivered.
     void handleSocketClosed(base::Instant now, io::ExchangeId id, Deliver deliver);
 
-    /// Moves on what is due.
+    /// Delivers all segments that are due.
     void pump(base::Instant now);
-    /// When pump() is wanted.
+    /// Returns when pump() must be called next, or nullopt if nothing is pending.
     std::optional<base::Instant> next() const;
     std::size_t size() const { return m_streams.size(); }
 
 private:
     struct Segment {
         std::size_t bytes = 0;
-        /// Nothing: the gate has not let it through yet.
+        /// Delivery time, or nullopt while the gate blocks the segment.
         std::optional<base::Instant> readyAt;
         Deliver deliver;
     };
@@ -66,13 +66,13 @@ private:
         StreamPeerId party = 0;
         Direction outgoing;
         Direction incoming;
-        /// The sockets have not been asked to dial yet; after this it has failed.
+        /// Deadline for the dial to pass the gate. Cleared once it has passed.
         std::optional<base::Instant> dialDeadline;
-        /// That have arrived and wait.
+        /// Incoming bytes that are waiting for delivery.
         std::size_t bufferedBytes = 0;
-        /// The machine has closed it and hears no more.
+        /// True if the state machine has closed the stream and gets no more input for it.
         bool closed = false;
-        /// The socket has gone.
+        /// True if the underlying socket is closed.
         bool socketClosed = false;
     };
 

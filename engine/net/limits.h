@@ -5,63 +5,65 @@
 
 #include "engine/base/time.h"
 
-/// Every limit that a peer or a resolver can run into on this floor.
+/// Resource limits and timeouts of the net layer.
 namespace swimscope::net {
 
-/// The largest UDP payload there is; one buffer of this size is reused for every datagram.
+/// Size of the reusable receive buffer, large enough for any UDP payload.
 inline constexpr std::size_t kReceiveBuffer = 65536;
-/// Datagrams taken in one wake-up before others on the loop get their turn.
+/// Maximum packets read per wake-up before yielding to other handlers on the loop.
 inline constexpr int kDatagramsPerWakeUp = 128;
-/// Reads of kReceiveBuffer bytes from one stream in one wake-up.
+/// Maximum reads of kReceiveBuffer bytes from one stream per wake-up.
 inline constexpr int kReadsPerWakeUp = 8;
-/// Asked of the kernel for the UDP socket, halved down to the smallest until it agrees.
+/// Requested kernel buffer size for UDP sockets. Halved down to the minimum until the kernel
+/// accepts it.
 inline constexpr int kUdpKernelBuffer = 4 << 20;
 inline constexpr int kUdpKernelBufferMin = 64 << 10;
 
-/// Connections that peers hold open with us. A further one takes the place of the one that has been
-/// silent the longest, and waits in the listen queue while all are busy.
+/// Maximum number of inbound connections. A new one evicts the connection that has been idle
+/// longest, or waits in the listen queue if all are active.
 inline constexpr std::size_t kMaxAccepted = 512;
-/// A connection counts as busy for so long after it was accepted or heard: whoever dials hundreds
-/// at once speaks on none before it has dialled all.
+/// A connection counts as active for this long after it was accepted or received data. A client
+/// that opens hundreds of connections may not send until all are established.
 inline constexpr base::Duration kIdleGracePeriod = std::chrono::milliseconds(500);
 inline constexpr base::Duration kAcceptBackoffMin = std::chrono::milliseconds(5);
 inline constexpr base::Duration kAcceptBackoffMax = std::chrono::seconds(1);
-/// Unsent bytes of one stream; above every legal message, below what a slow reader could cost us.
+/// Maximum unsent bytes per stream. Exceeds any valid message but bounds the memory that a slow
+/// reader can consume.
 inline constexpr std::size_t kMaxQueuedPerStream = 96u << 20;
-/// Pieces of the write queue handed to the kernel in one call.
+/// Maximum number of queued buffers passed to one gather write.
 inline constexpr std::size_t kMaxGather = 16;
-/// How long a closed stream may take to hand its last bytes to the kernel.
+/// Time allowed for a closed stream to flush its remaining bytes to the kernel.
 inline constexpr base::Duration kFlushTimeout = std::chrono::seconds(30);
-/// How long to wait for the peer's end after ours: closing earlier could reset the connection and
-/// destroy bytes that the peer has not read yet.
+/// Time to wait for the peer to close after the local shutdown. Closing earlier could reset the
+/// connection and discard unread data.
 inline constexpr base::Duration kLinger = std::chrono::seconds(2);
 
-/// Addresses that one node listens on.
+/// Maximum number of addresses that a node listens on.
 inline constexpr std::size_t kMaxBound = 16;
-/// Tries to find a port that is free for both UDP and TCP.
+/// Number of attempts to find a port that is free for both UDP and TCP.
 inline constexpr int kBindTries = 10;
 
-/// Of the file that names the DNS server.
+/// Maximum size of resolv.conf in bytes.
 inline constexpr std::size_t kMaxResolvConf = 65536;
 inline constexpr std::size_t kMaxResolved = 64;
-/// Names that the system's resolver is asked about at the same time, each on a thread of its own;
-/// further ones wait.
+/// Maximum number of concurrent system lookups, each on its own thread. Further lookups are queued.
 inline constexpr std::size_t kMaxLookups = 16;
-/// How long the DNS server gets for the ANY question before the system resolver is asked.
+/// Timeout of the direct DNS query, after which the system resolver is used.
 inline constexpr base::Duration kDnsTimeout = std::chrono::seconds(1);
 inline constexpr std::size_t kMaxDnsRecords = 512;
 inline constexpr std::size_t kMaxHostName = 253;
 
-/// What a gate keeps back in each direction of one machine, and what waits for a machine that does
-/// not take it; datagrams beyond are lost.
+/// Limits for a gated machine: delayed packets per direction, and bytes of queued input. Excess
+/// packets are dropped.
 inline constexpr std::size_t kMaxDelayedPackets = 8192;
 inline constexpr std::size_t kMaxBufferedBytes = 4u << 20;
-/// Of one stream, or of all that waits for such a machine; a stream beyond is broken off.
+/// Maximum stream bytes buffered per gated stream or gated machine. A stream that exceeds it is
+/// reset.
 inline constexpr std::size_t kMaxBufferedStreamBytes = 32u << 20;
-/// A piece of a stream that could not pass a gate is tried again after this.
+/// Retry interval for a stream segment that the gate blocked.
 inline constexpr base::Duration kGateRetry = std::chrono::milliseconds(200);
 
-/// Rounds of input, actions and events before the loop gets a turn again.
+/// Maximum rounds of actions and events per input before yielding to the loop.
 inline constexpr int kMaxRounds = 16;
 
 }  // namespace swimscope::net

@@ -70,7 +70,7 @@ base::IpAddress pickInterface(const std::vector<base::IpAddress>& interfaces, bo
     const bool onlyV6 = destination && !destination->isV4();
     const base::IpAddress* firstPublic = nullptr;
     for (const base::IpAddress& ip : interfaces) {
-        // A link-local address means nothing to a peer that does not know the interface.
+        // A link-local address is useless to a peer without the interface.
         if (ip.isLoopback() || ip.isLinkLocal() || (onlyV4 && !ip.isV4()) ||
             (onlyV6 && ip.isV4())) {
             continue;
@@ -98,7 +98,7 @@ std::optional<base::IpAddress> sourceAddressFor(const base::IpAddress& peer) {
     }
     asio::ip::udp::endpoint from;
     auto size = static_cast<socklen_t>(from.capacity());
-    // Connecting a datagram socket only chooses a route.
+    // Connecting a UDP socket only selects a route.
     const bool found = ::connect(fd, to.data(), static_cast<socklen_t>(to.size())) == 0 &&
                        ::getsockname(fd, from.data(), &size) == 0;
     ::close(fd);
@@ -107,7 +107,7 @@ std::optional<base::IpAddress> sourceAddressFor(const base::IpAddress& peer) {
 
 base::IpAddress chooseAdvertiseAddress(const base::IpAddress& bound,
                                        const std::optional<base::IpAddress>& peer) {
-    // Addresses of documentation (RFC 5737, RFC 3849): no route but the default one leads there.
+    // Documentation addresses (RFC 5737, RFC 3849) match only the default route.
     const bool wantsV4 = bound.isV4();
     const auto defaultRouteProbe = base::IpAddress::parse(wantsV4 ? "192.0.2.1" : "2001:db8::1");
     for (const auto& destination : {peer, defaultRouteProbe}) {

@@ -14,7 +14,7 @@ namespace swimscope::net {
 
 namespace {
 
-/// Where threads that outlive the loop find out that it has gone.
+/// Lets worker threads detect that the loop has been destroyed.
 struct ContextHandle {
     std::mutex mutex;
     asio::io_context* context = nullptr;
@@ -30,7 +30,7 @@ struct Loop::Impl {
         const asio::steady_timer first(context);
     }
 
-    // One thread runs it; others only post.
+    // Concurrency hint of 1: one thread runs the context, and other threads only post to it.
     asio::io_context context{1};
     asio::executor_work_guard<asio::io_context::executor_type> work =
         asio::make_work_guard(context);

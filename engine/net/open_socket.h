@@ -6,11 +6,12 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-/// Sockets that no child process inherits. Those that Asio makes are inherited, and a child of the
-/// program would hold our port and our streams for as long as it lives.
+/// Helpers that create sockets with SOCK_CLOEXEC. Asio's sockets are inherited across exec(), so a
+/// child process would keep the port and connections open.
 namespace swimscope::net {
 
-/// Gives `socket` what a system call has just returned: a descriptor, or -1 with errno.
+/// Assigns the result of a system call to `socket`. If `descriptor` is -1, returns errno as the
+/// error.
 template <typename Socket, typename Protocol>
 asio::error_code adoptSocket(Socket& socket, const Protocol& protocol, int descriptor) {
     if (descriptor < 0) {
@@ -24,14 +25,14 @@ asio::error_code adoptSocket(Socket& socket, const Protocol& protocol, int descr
     return error;
 }
 
-/// In the place of open(), and before async_connect().
+/// Replaces socket.open(). Call it before async_connect().
 template <typename Socket, typename Protocol>
 asio::error_code openSocket(Socket& socket, const Protocol& protocol) {
     return adoptSocket(socket, protocol,
                        ::socket(protocol.family(), protocol.type() | SOCK_CLOEXEC, 0));
 }
 
-/// In the place of accept(), of an acceptor that does not block.
+/// Replaces accept(). The acceptor must be non-blocking.
 template <typename Acceptor, typename Socket>
 asio::error_code acceptSocket(Acceptor& acceptor, Socket& socket) {
     asio::error_code ignored;

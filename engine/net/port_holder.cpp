@@ -21,8 +21,8 @@ PortHolder::PortHolder(Loop& loop, const base::Endpoint& at)
     }
     const tcp::endpoint where(*address, at.port);
     asio::error_code ignored = openSocket(m_socket->socket, where.protocol());
-    // Connections of the closed sockets may still be remembered, and must not hinder the binding.
-    // Afterwards the address is not shared: whoever wants to listen there is refused.
+    // SO_REUSEADDR allows binding despite connections in TIME_WAIT. Clearing it afterward prevents
+    // other sockets from listening on the address.
     m_socket->socket.set_option(tcp::socket::reuse_address(true), ignored);
     m_socket->socket.bind(where, ignored);
     m_socket->socket.set_option(tcp::socket::reuse_address(false), ignored);

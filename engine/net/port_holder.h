@@ -7,9 +7,9 @@
 
 namespace swimscope::net {
 
-/// Keeps the TCP port of an address from being listened on by others while nobody of ours does, so
-/// that who closed its sockets can come back there. Callers are refused meanwhile, as if nothing
-/// were there. Best effort: nothing is held when the system refuses. On the loop's thread.
+/// Reserves a TCP port while no node listens on it, so that a stopped node can restart on the same
+/// address. Connections are refused in the meantime. Best effort: errors are ignored. Use only on
+/// the loop's thread.
 class PortHolder {
 public:
     PortHolder(Loop& loop, const base::Endpoint& at);

@@ -52,8 +52,8 @@ std::optional<base::Endpoint> firstNameServer(const std::string& resolvConf) {
     return std::nullopt;
 }
 
-/// Belongs to the loop's thread. Threads that look names up know it weakly and by numbers, so what
-/// belongs to the loop never ends on one of them.
+/// Resolver state, used only on the loop's thread. Worker threads hold a weak pointer and request
+/// IDs, so that loop objects are never destroyed on a worker.
 struct Resolver::State : std::enable_shared_from_this<State> {
     State(Loop& eventLoop, ServerProvider serverProvider, Lookup systemFunction)
         : loop(eventLoop), server(std::move(serverProvider)), lookup(std::move(systemFunction)) {}
@@ -72,7 +72,7 @@ struct Resolver::State : std::enable_shared_from_this<State> {
     bool destroyed = false;
 };
 
-/// One name on its way: the ANY question over TCP, then the system's resolver.
+/// One lookup in progress: the DNS query over TCP, followed by the system resolver if needed.
 struct Resolver::Request : std::enable_shared_from_this<Request> {
     Request(std::shared_ptr<State> sharedState, std::string hostName, std::uint16_t defaultPort,
             Done callback)
@@ -87,7 +87,7 @@ struct Resolver::Request : std::enable_shared_from_this<Request> {
     void fallBack();
     void resolveSrvTargets(const std::vector<SrvTarget>& targets);
     void complete(std::vector<base::Endpoint> addresses, base::LocalizedText reason) {
-        // The IPv4-mapped form of an address must not count as a second address.
+        // Unmap addresses so that a mapped IPv4 address does not count as a different one.
         for (base::Endpoint& address : addresses) {
             address.ip = address.ip.unmapped();
         }
@@ -183,7 +183,8 @@ void Resolver::Request::readAnswer() {
     complete(std::move(addresses), {});
 }
 
-/// All of them together are the answer. A service is no host: it would lead on for ever.
+/// Resolves all SRV targets and combines their addresses. A target that is itself a service name is
+/// rejected to prevent endless recursion.
 void Resolver::Request::resolveSrvTargets(const std::vector<SrvTarget>& targets) {
     struct Aggregate {
         std::size_t pending;

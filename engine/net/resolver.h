@@ -12,27 +12,28 @@
 
 namespace swimscope::net {
 
-/// The first `nameserver` of a resolv.conf text, port 53; nothing without one.
+/// Returns the first `nameserver` in resolv.conf text, with port 53, or nullopt if there is none.
 std::optional<base::Endpoint> firstNameServer(const std::string& resolvConf);
 
-/// All addresses of a host name, memberlist's way (protocol.md 6.1): literals directly; a name with
-/// a dot by one ANY question over TCP to the first DNS server, given a second to answer; everything
-/// else, and what that did not find, by the system's resolver, which may take its time: a slow name
-/// holds up neither other names nor the end of the resolver. Of a service ("_gossip._tcp.DOMAIN")
-/// that server tells the hosts and their ports, which are looked up in the same way.
+/// Resolves host names the way memberlist does (protocol.md 6.1). IP literals are returned
+/// directly. A name with a dot is first sent as an ANY query over TCP to the first DNS server, with
+/// a one-second timeout. Other names and failed queries use the system resolver on worker threads,
+/// so a slow lookup blocks neither other lookups nor destruction. For a service name
+/// ("_gossip._tcp.DOMAIN"), the SRV targets are resolved in the same way.
 class Resolver {
 public:
-    /// An empty list comes with a reason. Never called from inside resolve().
+    /// Result callback. If `addresses` is empty, `reason` describes the failure. Never called from
+    /// inside resolve().
     using Done =
         std::function<void(std::vector<base::Endpoint> addresses, base::LocalizedText reason)>;
-    /// Where to ask the ANY question; asked anew for every name.
+    /// Returns the DNS server for direct queries. Called for every lookup.
     using ServerProvider = std::function<std::optional<base::Endpoint>()>;
 
-    /// Asks the system and may block; called on threads of its own.
+    /// Blocking system lookup, called on worker threads.
     using Lookup = std::function<LookupResult(const std::string& host)>;
 
     Resolver(Loop& loop, ServerProvider server, Lookup lookup = systemLookup);
-    /// Answers that are still out never come.
+    /// Cancels pending lookups without invoking their callbacks.
     ~Resolver();
 
     void resolve(const std::string& host, std::uint16_t port, Done done);
@@ -44,7 +45,7 @@ private:
     std::shared_ptr<State> m_state;
 };
 
-/// The first name server of that file, read anew for every name.
+/// Returns a provider that rereads the given file for every lookup and uses its first name server.
 Resolver::ServerProvider nameServerFrom(std::string resolvConf);
 
 }  // namespace swimscope::net

@@ -25,7 +25,7 @@ asio::error_code bindTcp(tcp::acceptor& acceptor, const tcp::endpoint& at) {
     if (error) {
         return error;
     }
-    // A restart under the same port must not wait for old connections to be forgotten.
+    // Allow a restart on the same port while old connections are in TIME_WAIT.
     acceptor.set_option(tcp::acceptor::reuse_address(true), ignored);
     if (at.address().is_v6()) {
         acceptor.set_option(asio::ip::v6_only(false), ignored);

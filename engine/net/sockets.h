@@ -12,27 +12,28 @@ namespace swimscope::net {
 
 struct BoundSocket;
 
-/// Sockets that are bound to one or several addresses, TCP and UDP on the same port each.
+/// TCP and UDP sockets bound to one or more addresses. Both protocols use the same port on each
+/// address.
 class Sockets {
 public:
-    /// Binds both; port 0 lets the kernel choose one that is free for both (10 tries). The UDP
-    /// receive buffer is asked to be 4 MiB and halved until the kernel agrees. An error is one
-    /// sentence: "127.0.0.1:7946 is in use by another program".
+    /// Binds TCP and UDP. Port 0 selects a port that is free for both (10 attempts). Requests a 4
+    /// MiB UDP receive buffer, halving it until the kernel accepts. An error reads like
+    /// "127.0.0.1:7946 is in use by another program".
     static base::Result<std::unique_ptr<Sockets>> bind(Loop& loop, const base::Endpoint& at);
-    /// All of them or none. The first is the one that datagrams leave by; a later one with port 0
-    /// takes the port of the first.
+    /// Binds all addresses or none. Packets are sent from the first by default. A later address
+    /// with port 0 uses the port of the first.
     static base::Result<std::unique_ptr<Sockets>> bind(Loop& loop,
                                                        std::span<const base::Endpoint> at);
     ~Sockets();
 
-    /// Of the first.
+    /// Returns the first bound address.
     base::Endpoint local() const;
     std::vector<base::Endpoint> localAddresses() const;
-    /// Bytes that the kernel keeps for datagrams nobody has taken yet, as it says (Linux counts its
-    /// own overhead in); of the first.
+    /// Returns the kernel's receive buffer size for the first UDP socket in bytes. Linux includes
+    /// its own overhead.
     int receiveBuffer() const;
 
-    /// In the order of binding; whoever drives them moves them out.
+    /// Returns the sockets in binding order, for the driver to move from.
     std::vector<BoundSocket>& bound() { return m_bound; }
 
 private:

@@ -10,11 +10,11 @@ namespace swimscope::net {
 
 struct LookupResult {
     std::vector<base::IpAddress> ips;
-    /// Why there are none, in the system's words; may be empty.
+    /// The system's error message if there are no addresses. May be empty.
     base::LocalizedText reason;
 };
 
-/// Asks the system's resolver and waits as long as that takes: seconds, when no server answers.
+/// Resolves a host name with getaddrinfo(). Can block for seconds if no DNS server responds.
 LookupResult systemLookup(const std::string& host);
 
 }  // namespace swimscope::net

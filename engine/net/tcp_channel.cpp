@@ -19,8 +19,8 @@ using asio::ip::tcp;
 using io::ExchangeId;
 using io::Failure;
 
-/// The listeners and the table of streams. Pending Asio work keeps it alive after the channel is
-/// gone.
+/// Listeners and streams. Pending Asio handlers keep this state alive after the channel is
+/// destroyed.
 struct TcpChannel::State final : TcpStream::Owner, std::enable_shared_from_this<State> {
     struct Listener {
         tcp::acceptor acceptor;
@@ -62,14 +62,14 @@ struct TcpChannel::State final : TcpStream::Owner, std::enable_shared_from_this<
     std::shared_ptr<TcpStream> find(ExchangeId id) const;
 
     Loop& loop;
-    /// Never grows: pending work names them by their place.
+    /// Never resized, because pending handlers refer to listeners by index.
     std::vector<Listener> listeners;
-    /// Null once the channel has been destroyed; all streams are dead then.
+    /// Null after the channel is destroyed, at which point all streams are closed.
     TcpChannel::Owner* owner;
     std::map<ExchangeId, std::shared_ptr<TcpStream>> streams;
     std::uint64_t lastAccepted = 0;
     std::size_t acceptedOpen = 0;
-    /// Shared by all streams: bytes are handed on before the next read.
+    /// Read buffer shared by all streams. Data is delivered before the next read.
     std::array<std::uint8_t, kReceiveBuffer> buffer;
 };
 
@@ -111,9 +111,9 @@ void TcpChannel::State::accept(std::size_t listener) {
         });
 }
 
-/// Strangers that connect and say nothing must not keep out those who have something to say: where
-/// there are too many, whoever has been silent the longest goes, and first those that have not said
-/// a byte. False when all are busy.
+/// At the connection limit, evicts the longest-idle inbound stream, preferring streams that never
+/// sent data, so that idle connections cannot lock out peers. Returns false if all streams are
+/// active.
 bool TcpChannel::State::ensureAcceptCapacity() {
     if (acceptedOpen < kMaxAccepted) {
         return true;

@@ -14,9 +14,9 @@
 
 namespace swimscope::net {
 
-/// Listens and dials, and moves bytes between TCP streams and their owner. Streams are named by id:
-/// even for accepted ones, numbered here; odd for dialled ones, numbered by whoever asks. The owner
-/// is never called from inside one of its own calls to the channel.
+/// Accepts and opens TCP streams and transfers their data to and from the owner. The channel
+/// assigns even IDs to accepted streams, and the caller assigns odd IDs to outbound ones. Owner
+/// callbacks are never invoked from inside a call to the channel.
 class TcpChannel {
 public:
     class Owner {
@@ -24,29 +24,30 @@ public:
         virtual ~Owner() = default;
         virtual void onStreamOpened(io::ExchangeId id) = 0;
         virtual void onStreamAccepted(io::ExchangeId id, const base::Endpoint& from) = 0;
-        /// Borrowed for the call.
+        /// `bytes` is valid only during the call.
         virtual void onStreamData(io::ExchangeId id, base::BytesView bytes) = 0;
-        /// The peer sends no more.
+        /// Called when the peer has closed its sending side.
         virtual void onStreamEnded(io::ExchangeId id) = 0;
-        /// The stream is gone.
+        /// Called when the stream has failed and no longer exists.
         virtual void onStreamFailed(io::ExchangeId id, const io::NetworkError& error) = 0;
     };
 
     TcpChannel(Loop& loop, asio::ip::tcp::acceptor acceptor, Owner& owner);
     TcpChannel(Loop& loop, std::vector<asio::ip::tcp::acceptor> acceptors, Owner& owner);
-    /// Closes everything at once.
+    /// Closes all sockets immediately.
     ~TcpChannel();
 
-    /// Begins to accept.
+    /// Starts accepting connections.
     void start();
     void open(io::ExchangeId id, const base::Endpoint& to, base::Duration timeout);
-    /// Bytes for an unknown id (failed or closed meanwhile) are dropped.
+    /// Queues bytes for sending. Drops them if the stream has failed or been closed.
     void send(io::ExchangeId id, base::Bytes bytes);
-    /// Flushes, ends our direction, waits briefly for the peer's end, closes.
+    /// Closes a stream gracefully: flushes, shuts down the sending side and waits briefly for the
+    /// peer to close.
     void close(io::ExchangeId id);
-    /// Whether one of the streams that it dialled has this end.
+    /// Returns true if an outbound stream has the local address `from`.
     bool hasOutboundFrom(const base::Endpoint& from) const;
-    /// True when no stream is open, flushing or lingering.
+    /// Returns true if no stream is open, flushing or lingering.
     bool isIdle() const;
 
 private:

@@ -83,7 +83,7 @@ void TcpStream::read() {
     startReading();
 }
 
-/// False when reading shall not go on at once: nothing waits, or it never will.
+/// Reads once. Returns false if no data is available or the stream has ended.
 bool TcpStream::readOnce() {
     const std::span<std::uint8_t> bytes = m_owner.readBuffer();
     asio::error_code error;
@@ -105,7 +105,7 @@ bool TcpStream::readOnce() {
         fail(toNetworkError(error));
         return false;
     }
-    // After our close the peer's bytes only have to be taken away.
+    // After close(), incoming data is discarded.
     if (!m_closing) {
         m_owner.streamData(*this, bytes.first(size));
     }
@@ -179,7 +179,7 @@ void TcpStream::close() {
     }
     m_closing = true;
     if (!m_open) {
-        // Nothing to deliver: no reason to go on dialling.
+        // Abort the connection attempt if there is nothing to send.
         if (m_queue.empty()) {
             closeNow();
         }
@@ -189,7 +189,8 @@ void TcpStream::close() {
     flush();
 }
 
-/// Everything has left. Ends our direction; the socket goes when the peer has ended too, or soon.
+/// Shuts down the sending side once the queue is empty. The socket is closed when the peer closes
+/// or the linger time expires.
 void TcpStream::finishClose() {
     if (!m_queue.empty()) {
         return;
@@ -205,7 +206,8 @@ void TcpStream::finishClose() {
 
 void TcpStream::expireAfter(base::Duration delay, io::NetworkError reason) {
     m_timer.expires_after(delay);
-    // A wait that was already due when it was replaced still comes with success: its round is over.
+    // A timer that had already expired when it was replaced still completes without an error, so
+    // check its generation.
     m_timer.async_wait([self = shared_from_this(), reason = std::move(reason),
                         round = ++m_timerGeneration](const asio::error_code& error) {
         if (!error && !self->m_closed && round == self->m_timerGeneration) {

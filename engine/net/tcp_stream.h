@@ -16,23 +16,23 @@
 
 namespace swimscope::net {
 
-/// One TCP connection: dials or was accepted, writes from a bounded queue, reads into a buffer that
-/// its owner lends, closes without destroying bytes on their way. Pending work keeps it alive; once
-/// dead it never calls its owner again.
+/// One inbound or outbound TCP connection. Writes from a bounded queue, reads into the owner's
+/// buffer and closes without losing data in flight. Pending handlers keep it alive. It makes no
+/// further callbacks once its closure has been reported.
 class TcpStream : public std::enable_shared_from_this<TcpStream> {
 public:
     class Owner {
     public:
         virtual ~Owner() = default;
         virtual void streamOpened(TcpStream& stream) = 0;
-        /// Borrowed for the call; never empty.
+        /// `bytes` is never empty and is valid only during the call.
         virtual void streamData(TcpStream& stream, base::BytesView bytes) = 0;
         virtual void streamEnded(TcpStream& stream) = 0;
-        /// Comes after streamGone, and not for a stream that was already closing.
+        /// Called after streamClosed(), unless the stream was already closing.
         virtual void streamFailed(TcpStream& stream, const io::NetworkError& error) = 0;
-        /// The socket is closed; said exactly once.
+        /// Called exactly once, when the socket is closed.
         virtual void streamClosed(TcpStream& stream) = 0;
-        /// Where the next read goes; free again after streamData.
+        /// Returns the buffer for the next read. It can be reused after streamData() returns.
         virtual std::span<std::uint8_t> readBuffer() = 0;
     };
 
@@ -40,9 +40,10 @@ public:
 
     io::ExchangeId id() const { return m_id; }
     bool isClosed() const { return m_closed; }
-    /// Whether nothing is on its way in either direction, as far as this computer knows.
+    /// Returns true if the stream is open and has no queued or unread data.
     bool isIdle() const;
-    /// Of the peer, as the owner notes it; the longest of those who never spoke is the least.
+    /// The peer's last activity, recorded by the owner. Streams that never received data sort
+    /// first, then the longest idle.
     struct Activity {
         bool hasReceivedData = false;
         base::Instant since{};
@@ -51,26 +52,27 @@ public:
     };
     const Activity& activity() const { return m_activity; }
     void setActivity(const Activity& activity) { m_activity = activity; }
-    /// Our end of it.
+    /// Returns the local endpoint.
     asio::ip::tcp::endpoint local() const;
 
     void dial(const asio::ip::tcp::endpoint& to, base::Duration timeout);
-    /// The socket is connected: makes it ready for use.
+    /// Prepares an already connected socket for use.
     void adopt();
-    /// Begins to read; an adopted stream waits for this.
+    /// Starts reading. Must be called after adopt().
     void startReading();
-    /// Queues bytes; dropped when closing.
+    /// Queues bytes for sending. Drops them if the stream is closing.
     void append(base::Bytes bytes);
-    /// Flushes, ends our direction, waits briefly for the peer's end. Only streamGone comes after
-    /// it.
+    /// Flushes, shuts down the sending side and waits briefly for the peer to close. streamClosed()
+    /// is the only later callback.
     void close();
-    /// Ends it at once. Its owner is told, unless it has closed it.
+    /// Closes the socket immediately and reports `error`, unless close() was called before.
     void fail(const io::NetworkError& error);
-    /// The same with a reset: a peer takes an ordinary end for the sign that all was read.
+    /// Like fail(), but sends a TCP reset, because a peer treats a normal close as proof that all
+    /// data was read.
     void reset(const io::NetworkError& error);
-    /// As fail(), but not from inside the caller.
+    /// Like fail(), but deferred to the event loop.
     void failLater(io::NetworkError error);
-    /// Closes the socket at once, without streamFailed.
+    /// Closes the socket immediately without calling streamFailed().
     void closeNow();
 
 private:
@@ -86,11 +88,11 @@ private:
     const io::ExchangeId m_id;
     asio::ip::tcp::socket m_socket;
     asio::steady_timer m_timer;
-    /// Counts what the timer was set for, so that an old expiry is told from a new one.
+    /// Incremented whenever the timer is set, so that stale expirations can be ignored.
     std::uint64_t m_timerGeneration = 0;
     std::deque<base::Bytes> m_queue;
     std::vector<asio::const_buffer> m_gather;
-    /// Bytes of the first queue entry that have left.
+    /// Bytes of the first queue entry that have already been sent.
     std::size_t m_frontOffset = 0;
     std::size_t m_queuedBytes = 0;
     Activity m_activity;

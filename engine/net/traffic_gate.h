@@ -10,40 +10,41 @@
 
 namespace swimscope::net {
 
-/// What becomes of one datagram.
+/// A TrafficGate's decision about one packet.
 struct PacketDecision {
     bool lost = false;
     base::Duration delay{};
-    /// A copy comes too, after this.
+    /// If set, a duplicate is delivered after this delay.
     std::optional<base::Duration> duplicateDelay{};
-    /// Names it while it is held; its copy has the same.
+    /// Identifies the packet and its duplicate while they are delayed.
     std::uint64_t ticket = 0;
 };
 
-/// Whom a stream is with, in words that only the gate understands.
+/// Opaque, gate-defined ID of a stream's peer.
 using StreamPeerId = std::uint32_t;
 
-/// Decides what passes between a machine and its sockets, and how late. Is asked on the loop's
-/// thread, once for every datagram and every piece of a stream, and again for what could not pass.
+/// Fault injection policy that decides the loss and delay of traffic between a state machine and
+/// its sockets. Called on the loop's thread for every packet and stream segment, and again for each
+/// retry of a blocked segment.
 class TrafficGate {
 public:
     virtual ~TrafficGate() = default;
 
-    /// The machine sends a datagram. The bytes are borrowed for the call.
+    /// Decides about an outgoing packet. `bytes` is valid only during the call.
     virtual PacketDecision filterOutgoing(base::Instant now, const base::Endpoint& to,
                                           base::BytesView bytes) = 0;
-    /// A socket has received one.
+    /// Decides about an incoming packet.
     virtual PacketDecision filterIncoming(base::Instant now, const base::Endpoint& from,
                                           base::BytesView bytes) = 0;
 
-    /// The machine dials, or was dialled.
+    /// Returns the peer ID for a new stream. `dialed` is true for an outbound one.
     virtual StreamPeerId identifyPeer(const base::Endpoint& peer, bool dialed) = 0;
-    /// How long a piece of a stream takes, its beginning and its end included; nothing while
-    /// nothing gets through.
+    /// Returns the delay of a stream segment, or nullopt while the link is blocked. Opening and
+    /// closing also count as segments.
     virtual std::optional<base::Duration> segmentDelay(base::Instant now, StreamPeerId identifyPeer,
                                                        bool isOutgoing, std::size_t bytes) = 0;
 
-    /// How late the machine handles its next input.
+    /// Returns the processing delay for the state machine's next input.
     virtual base::Duration inputDelay() { return {}; }
 };
 

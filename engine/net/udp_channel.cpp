@@ -12,17 +12,17 @@
 
 namespace swimscope::net {
 
-// Shared with the pending wait, which may be delivered after the channel is gone.
+// Shared with the pending wait handler, which may run after the channel is destroyed.
 struct UdpChannel::State {
     State(Loop& eventLoop, asio::ip::udp::socket udpSocket, Owner& channelOwner)
         : loop(eventLoop), socket(std::move(udpSocket)), owner(&channelOwner) {}
 
     Loop& loop;
     asio::ip::udp::socket socket;
-    /// Null once the channel has been destroyed.
+    /// Null after the channel is destroyed.
     Owner* owner;
     bool v6 = false;
-    /// Bound to ::, so that IPv4 passes through the mapped form.
+    /// True if bound to ::, which also carries IPv4 through mapped addresses.
     bool dualStack = false;
     std::array<std::uint8_t, kReceiveBuffer> buffer;
 };
@@ -99,7 +99,7 @@ void UdpChannel::receive(const std::shared_ptr<State>& state) {
             break;
         }
         if (error) {
-            // An ICMP error that some earlier datagram came back with; the next one may be good.
+            // Ignore ICMP errors caused by earlier packets and keep reading.
             continue;
         }
         state->owner->onDatagram(state->loop.now(), fromAsio(from), {state->buffer.data(), size});

@@ -15,18 +15,19 @@
 
 namespace swimscope::net {
 
-/// Moves datagrams between one UDP socket and its owner. Receives into one buffer that is reused
-/// for ever, so a packet costs no allocation; takes what waits, up to a bound, in one wake-up,
-/// because waking up costs more than receiving.
+/// Transfers packets between one UDP socket and its owner. Receives into a single reusable buffer
+/// to avoid allocations, and reads a bounded batch per wake-up, because a wake-up costs more than a
+/// read.
 class UdpChannel {
 public:
     class Owner {
     public:
         virtual ~Owner() = default;
-        /// The bytes are borrowed for the call. The owner may destroy the channel in it.
+        /// `bytes` is valid only during the call. The owner may destroy the channel in this
+        /// callback.
         virtual void onDatagram(base::Instant now, const base::Endpoint& from,
                                 base::BytesView bytes) = 0;
-        /// All that waited (or the bound of one wake-up) has been delivered.
+        /// Called after the last packet of a batch.
         virtual void onDatagramsDone() = 0;
     };
 
@@ -34,12 +35,12 @@ public:
     ~UdpChannel();
 
     void start();
-    /// Whether a socket of this family gets to that address.
+    /// Returns true if the socket's address family can reach `ip`.
     bool canReach(const base::IpAddress& ip) const;
-    /// Datagrams for this socket that the kernel threw away since it was opened: its buffer was
-    /// full or their checksum wrong. Always 0 where the kernel does not tell.
+    /// Returns the number of packets that the kernel dropped for this socket because of a full
+    /// buffer or a bad checksum. Returns 0 if the kernel does not report it.
     std::uint64_t droppedPackets() const;
-    /// Never blocks. Why it could not be sent, or nothing.
+    /// Sends a packet without blocking. Returns the error, or nullopt on success.
     std::optional<io::NetworkError> send(const base::Endpoint& to, base::BytesView bytes);
 
 private:

@@ -20,14 +20,15 @@
 
 namespace swimscope::poller {
 
-/// A node of ours beside the watcher, which gives its table without a stream.
+/// Access to the local node, whose member list the poller can read without a TCP connection.
 struct LocalNodeSource {
     base::Endpoint address;
-    /// As an answer from `at`; nothing when it has none. Empty: there is no such node.
+    /// Returns the local member list as if fetched from `address`, or null if it is unavailable.
+    /// The function is empty if there is no local node.
     std::function<MemberViewRef(base::Instant)> read = {};
 };
 
-/// What the activities of a watcher share. It outlives them.
+/// State shared by all activities of a poller. Outlives the activities.
 struct PollerContext {
     PollerContext(PollerOptions initialOptions, wire::Security initialSecurity, std::uint64_t seed)
         : options(initialOptions),
@@ -38,17 +39,17 @@ struct PollerContext {
     PollerContext(const PollerContext&) = delete;
     PollerContext& operator=(const PollerContext&) = delete;
 
-    /// Says what was learnt, in order.
+    /// Appends an event to the poller's output queue.
     void emitEvent(PollerEvent event) { events.push_back(std::move(event)); }
-    /// The last word on a command; each activity says it exactly once for every command that it
-    /// took.
+    /// Emits the final result of a command. An activity calls this exactly once for each command it
+    /// accepted.
     void completeCommand(PollerCommandId id, bool ok, base::LocalizedText text) {
         emitEvent(PollerResult{id, /*final=*/true, ok, std::move(text)});
     }
 
-    /// But for `self`, as given.
+    /// The options passed at construction. Only `self` changes afterward.
     PollerOptions options;
-    /// The cluster's keys may change while it is read.
+    /// Label and encryption keys. The keys may change while polling.
     wire::Security security;
     base::Random random;
     Sender sender;
@@ -56,7 +57,7 @@ struct PollerContext {
     LocalNodeSource localNode;
     IndirectProbeLimiter probeLimiter{options};
     std::vector<PollerEvent> events;
-    // Counted by whoever does it.
+    // Counters, incremented by the activity that performs the operation.
     std::uint64_t fetches = 0;
     std::uint64_t failed = 0;
     std::uint64_t pings = 0;
@@ -65,13 +66,12 @@ struct PollerContext {
     std::uint64_t rejected = 0;
 };
 
-/// One activity of a watcher: peeks and sweeps, the tap, links, pulses, the doctor. The watcher
-/// offers every input to its activities in turn until one says that it was meant for it; activities
-/// know nothing of each other. What an activity wants to be told back it recognises by the numbers
-/// that the sender gave it: sequence numbers of pings, ids of streams and look-ups, all of them
-/// unique within a watcher. A number that is no longer waited for is nobody's.
-///
-/// `now` never goes backwards; early or repeated expire() is harmless; no input throws.
+/// Base class for one function of the poller: polling, gossip sampling, connectivity measurement,
+/// reverse probes or endpoint checks. The poller offers each input to its activities in turn until
+/// a handler returns true. Activities are independent of each other and match replies by ping
+/// sequence number, stream ID or DNS lookup ID, all of which are unique within a poller. Replies
+/// that no activity is waiting for are ignored.
+/// \n`now` never decreases. Calling expire() early or repeatedly is harmless. No handler throws.
 class Activity {
 public:
     explicit Activity(PollerContext& context) : m_context(context) {}
@@ -79,10 +79,10 @@ public:
     Activity(const Activity&) = delete;
     Activity& operator=(const Activity&) = delete;
 
-    /// True when the command is of this activity; it then says how it ended in its own time.
+    /// Returns true if this activity accepts the command. The result may be emitted later.
     virtual bool handleCommand(base::Instant now, PollerCommandId id,
                                const PollerCommand& handleCommand) = 0;
-    /// Ends what goes on, and settles its commands.
+    /// Cancels all work in progress and completes the pending commands.
     virtual void stop(base::Instant now) = 0;
 
     virtual bool handleAck(base::Instant, const base::Endpoint&, const wire::Ack&) { return false; }
@@ -92,13 +92,14 @@ public:
     virtual bool handlePing(base::Instant, const base::Endpoint&, const wire::Ping&) {
         return false;
     }
-    /// Alive, suspect, dead and user messages: `body` is without the type byte and borrowed for the
-    /// call. They come before the ack of the same datagram or after it, as the sender packed them.
+    /// Handles an alive, suspect, dead or user message. `body` excludes the type byte and is valid
+    /// only during the call. Messages arrive in packet order, so they may precede or follow the ack
+    /// in the same packet.
     virtual bool handleGossip(base::Instant, const base::Endpoint&, wire::MessageType,
                               base::BytesView) {
         return false;
     }
-    /// The network did not take a datagram of ours.
+    /// Handles a failure to send a UDP packet.
     virtual bool handleSendError(base::Instant, const base::Endpoint&, const io::NetworkError&) {
         return false;
     }
@@ -114,7 +115,7 @@ public:
         return false;
     }
 
-    /// Does everything that is due at `now`.
+    /// Runs all timers that are due at `now`.
     virtual void expire(base::Instant) {}
     virtual std::optional<base::Instant> deadline() const { return std::nullopt; }
 

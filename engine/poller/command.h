@@ -10,70 +10,71 @@
 #include "engine/base/bytes.h"
 #include "engine/base/time.h"
 
-/// What a watcher can be asked to do. Each is answered by Outcome events with its id.
+/// Commands accepted by the poller. Each command produces PollerResult events with its ID.
 namespace swimscope::poller {
 
-/// Reads one member's table. "HOST[:PORT]"; the port defaults to Options::defaultPort.
+/// Fetches one node's member list. `address` is "HOST[:PORT]"; the port defaults to
+/// PollerOptions::defaultPort.
 struct FetchMembers {
     std::string address;
 };
-/// Peeks at the seeds and then at everybody that any answer names as alive or suspect; then, with
-/// little patience, at whoever is held dead, has left or was known earlier. `every` > 0 starts a
-/// new round that long after the last one had its answers, until another Sweep or Stop.
+/// Fetches the member lists of the seeds and of every node reported alive or suspect. Then tries
+/// dead, left and former members with a short timeout. If `interval` > 0, a new round starts that
+/// long after the previous round's responses arrived, until another PollCluster or StopPolling.
 struct PollCluster {
     std::vector<std::string> seeds;
     base::Duration interval{};
-    /// Options::maxOutsideHosts is no limit for this one.
+    /// Ignores the limit on polling hosts outside the seeds' subnets.
     bool anySubnet = false;
-    /// After a round that found nothing new the next one comes three times as late, and after two
-    /// such rounds six times, while our own node hears news anyway: whoever gets them from it
-    /// begins another sweep. Of five seconds that makes memberlist's own interval between
-    /// push/pulls.
+    /// Triples the interval after one round without changes and multiplies it by six after two.
+    /// Applies only while the local node receives gossip, because the owner then starts a new poll
+    /// on any change. A 5-second interval thus grows to memberlist's push/pull interval.
     bool idleBackoff = false;
 };
-/// Pings the members known from peeks in turn, `perSecond` in all (0: Options::samplesPerSecond),
-/// until Stop or a Tap of less than 0. Needs no answered peek before: it begins with whoever
-/// becomes known.
+/// Pings the known members in turn to collect piggybacked gossip, at a total rate of `perSecond` (0
+/// selects the default from PollerOptions). A negative rate or StopPolling ends sampling. May be
+/// sent before any member is known.
 struct SampleGossip {
     double perSecond = 0;
 };
-/// Asks every living member to ping every other, and says so when each pair has been asked.
-/// `every` as in Sweep.
+/// Requests an indirect probe between every pair of live members and reports completion when all
+/// pairs are done. `interval` works as in PollCluster.
 struct MeasureConnectivity {
     base::Duration interval{};
-    /// Only between those of these names; everybody when it is empty.
+    /// Restricts the measurement to these nodes. Empty means all nodes.
     std::set<std::string> nodeNames{};
 };
-/// Asks every living member to ping us at Options::self, again and again, until Stop or one of less
-/// than 0.
+/// Periodically asks every live member to ping this host at PollerOptions::self. A negative
+/// interval or StopPolling ends the probes.
 struct RunReverseProbes {
     base::Duration interval = std::chrono::seconds(5);
 };
-/// Finds out how a contact behaves. `name` is who is expected there; "" takes anybody.
+/// Tests how an endpoint responds. `name` is the expected node name; empty accepts any node.
 struct CheckEndpoint {
     std::string address;
     std::string name;
-    /// Whether it can ping us at Options::self, too: whoever joins is accused otherwise.
+    /// Also tests whether the endpoint can ping this host at PollerOptions::self. A joining node
+    /// that cannot be pinged would be suspected.
     bool reverseProbe = false;
-    /// The six versions that a node of ours would announce there; empty where nobody wants to join.
+    /// The six version bytes that the local node would advertise. Empty if no join is planned.
     base::Bytes versions = {};
 };
-/// Hands one member a question in the words of the cluster's application. An answer is a user
-/// message of that member which begins with `responseType` and comes within kAppQueryTimeout; it is
-/// told as Heard. The only thing that a watcher says which is not memberlist's own question: it is
-/// for whoever may do more than read.
+/// Sends an application-level query to one member. A user message from that member that starts with
+/// `responseType` and arrives within kAppQueryTimeout is emitted as GossipReceived. This is the
+/// only non-memberlist request that the poller sends, so it must not be used in read-only sessions.
 struct SendAppQuery {
     base::Endpoint address;
     /// A user message without memberlist's type byte.
     base::Bytes payload;
     std::uint8_t responseType = 0;
 };
-/// Where somebody lives whom no table names: sweeps look for it as for whoever was known earlier.
+/// Registers the address of a node that is in no member list, so that poll rounds try it like a
+/// former member.
 struct AddFormerMember {
     std::string name;
     base::Endpoint address;
 };
-/// Ends sweeps, taps, links and pulses.
+/// Stops polling, gossip sampling, connectivity measurement and reverse probes.
 struct StopPolling {};
 
 using PollerCommand =

@@ -15,157 +15,167 @@
 #include "engine/poller/member_view.h"
 #include "engine/wire/message.h"
 
-/// What a watcher learns. It is no member, so these are other nodes' words, not its own beliefs.
+/// Events emitted by the poller. The poller is not a member, so all states in these events are
+/// reported by other nodes.
 namespace swimscope::poller {
 
-/// Given by whoever submits a command; 0 is nobody.
+/// Chosen by the caller that submits the command. 0 means no command.
 using PollerCommandId = std::uint64_t;
 
-/// A peek came back, whole or partial.
+/// A member list was fetched, completely or partially.
 struct FetchSucceeded {
     MemberViewRef view;
 };
-/// What kept a member's table from us. The first ones are what this computer's system said.
+/// Reason why a member list could not be fetched. The first values correspond to operating system
+/// errors.
 enum class FetchError : std::uint8_t {
-    Refused,             ///< its host is there, and nothing listens on the port
-    Unreachable,         ///< no way to its host, or no such host
-    NoNetwork,           ///< this computer has no way to any such address
-    Forbidden,           ///< this computer's own rules do not let us out
-    AddressUnavailable,  ///< our own address is no longer one of this computer
-    TimedOut,            ///< nobody said anything to our dialling
-    Unresponsive,        ///< it accepted and said nothing
-    Closed,              ///< it accepted and closed without a byte
-    Truncated,           ///< it began to answer, and nothing of that can be used
-    KeyMismatch,         ///< it answers with another key than ours, or one of us has none
-    InvalidResponse,     ///< it answers with something else than its members
-    Skipped,             ///< it is left alone for a while, or its name has no address
+    Refused,             ///< The host is up, but nothing listens on the port.
+    Unreachable,         ///< No route to the host, or no such host.
+    NoNetwork,           ///< This host has no route to the network.
+    Forbidden,           ///< Blocked by a firewall rule or policy on this host.
+    AddressUnavailable,  ///< The bind address is no longer assigned to this host.
+    TimedOut,            ///< The connection attempt timed out.
+    Unresponsive,        ///< The peer accepted the connection but sent no data.
+    Closed,              ///< The peer accepted the connection and closed it without sending data.
+    Truncated,           ///< The response ended before any usable data.
+    KeyMismatch,         ///< The peer uses a different key, or only one side uses encryption.
+    InvalidResponse,     ///< The response is not a member list.
+    Skipped,             ///< Not attempted because of backoff or an unresolved host name.
     Other,
 };
-/// "refused", "timedOut" and so on, as JSON says it.
+/// Returns the JSON name of the error, such as "refused" or "timedOut".
 const char* fetchErrorName(FetchError kind);
-/// A peek has brought nothing so far: nobody was there, or three seconds passed without a byte. An
-/// Answered may still follow, and another one of these when more is known.
+/// A fetch has failed or has received no data for three seconds. FetchSucceeded, or a second
+/// FetchFailed with a more specific error, may still follow.
 struct FetchFailed {
     base::Endpoint address;
-    /// Who was expected there; "" when nobody knows.
+    /// Name of the node expected at the address. Empty if unknown.
     std::string name;
-    /// One sentence.
+    /// One-sentence description of the failure.
     base::LocalizedText reason;
     FetchError error = FetchError::Other;
-    /// Nobody calls it living: it was asked only to be sure, and no round counts it.
+    /// True if no member view reports the node as live. The fetch was only a confirmation and is
+    /// not counted in the poll round.
     bool presumedDown = false;
 };
-/// How far a sweep has come; `done` exactly once per round.
+/// Progress of a poll round. Exactly one event per round has `done` set.
 struct PollProgress {
     PollerCommandId id = 0;
-    /// From 1; a repeated sweep counts its rounds.
+    /// Round number, starting at 1.
     std::uint64_t round = 1;
     std::size_t known = 0;
     std::size_t requested = 0;
     std::size_t answered = 0;
     std::size_t failed = 0;
-    /// Not counted above: outside of the seeds' networks, and more than Options::maxOutsideHosts.
+    /// Nodes not polled because too many hosts are outside the seeds' subnets. Not included in the
+    /// counts above.
     std::size_t skipped = 0;
     bool done = false;
     base::Duration elapsed{};
-    /// Between two rounds; 0 for a single one.
+    /// Interval between rounds. 0 for a single round.
     base::Duration interval{};
 };
 
 enum class GossipKind : std::uint8_t { Alive, Suspect, Dead, User };
-/// Gossip that rode on an ack to one of our pings.
+/// A gossip message piggybacked on an ack to one of the poller's pings.
 struct GossipReceived {
     GossipKind kind = GossipKind::Alive;
-    /// Who told us, and where it is.
+    /// Name and address of the node that sent the packet.
     std::string sender;
     base::Endpoint senderAddress;
-    /// About whom; "" for a user message.
+    /// The node that the message is about. Empty for a user message.
     std::string node;
     std::uint32_t incarnation = 0;
-    /// The accuser named in a suspect or dead message; equal to `node` in a dead one is a leave.
+    /// The originator of a suspect or dead message. A dead message with `from` equal to `node` is a
+    /// graceful leave.
     std::string from;
     /// The address in an alive message.
     base::Endpoint address;
-    /// Metadata of an alive, bytes of a user message.
+    /// Metadata of an alive message, or the payload of a user message.
     base::Bytes bytes;
-    /// The first time that we hear exactly this, and from how many tellers so far.
+    /// True on the first receipt of this exact message. `senderCount` is the number of distinct
+    /// senders so far.
     bool isFirst = true;
     std::size_t senderCount = 1;
 };
-/// The same gossip as it came: a message without its type byte.
+/// A raw gossip message as received, without its type byte.
 struct GossipMessage {
     base::Endpoint from;
     wire::MessageType type = wire::MessageType::Alive;
     base::Bytes body;
 };
-/// A ping by name: of the tap, or to somebody whose table could not be read.
+/// Result of a named ping, sent for gossip sampling or to a node whose member list could not be
+/// fetched.
 struct PingCompleted {
     std::string node;
     base::Endpoint address;
-    /// Nothing: no answer within the timeout.
+    /// Round-trip time, or nullopt if the ping timed out.
     std::optional<base::Duration> rtt;
-    /// Of the ack; Serf's coordinate, for one.
+    /// Payload of the ack, for example a Serf network coordinate.
     base::Bytes payload;
-    /// It went over a stream of its own and not as a datagram.
+    /// True if the ping was sent over TCP instead of UDP.
     bool viaTcp = false;
-    /// This computer did not let it out, or there was no connection.
+    /// Set if the packet could not be sent or the TCP connection failed.
     std::optional<io::Failure> failure = {};
 };
 
-/// One member was asked to ping another.
+/// Result of an indirect probe from one member to another.
 struct LinkProbed {
     enum class Verdict : std::uint8_t {
-        Reachable,           ///< the helper relayed an ack
-        Unreachable,         ///< the helper sent a nack
-        HelperUnresponsive,  ///< neither came: the helper is unreachable for us or does not relay
+        Reachable,    ///< The helper relayed an ack.
+        Unreachable,  ///< The helper sent a nack.
+        /// No ack or nack: the helper is unreachable from this host or does not relay probes.
+        HelperUnresponsive,
     };
     std::string from;
     std::string to;
     Verdict verdict = Verdict::HelperUnresponsive;
-    /// Between the two, estimated: the relayed time less our own round trip to the helper.
+    /// Estimated round-trip time between the two nodes: the total probe time minus the round trip
+    /// from this host to the helper.
     std::optional<base::Duration> rtt;
-    /// The helper's probe timeout, read off the time that its nack took.
+    /// The helper's probe timeout, derived from the delay of its nack.
     std::optional<base::Duration> probeTimeout;
-    /// Whether a datagram of `from` arrives at `to`, tested for itself; nothing when it was not. An
-    /// ack takes both directions, so a path that is cut one way only gives Unreachable for both
-    /// pairs, and this alone tells them apart.
+    /// Whether packets from `from` arrive at `to`, or nullopt if not tested. An ack needs both
+    /// directions, so a one-way failure makes both probes Unreachable. Only this field identifies
+    /// the broken direction.
     std::optional<bool> oneWayDelivered;
 };
-/// Pings of a member's own between two pulses.
+/// Number of regular probes that a member sent between two reverse probes.
 struct ProbeCount {
     double probes = 0;
     base::Duration period{};
 
     double perSecond() const { return probes / base::toSeconds(period); }
 };
-/// A member pinged us because we asked it to.
+/// A member pinged this host in response to a reverse probe request.
 struct ReverseProbeReceived {
     std::string node;
-    /// What the ping said: its sender's name and the address it believes to have.
+    /// The source name and address contained in the ping.
     std::string advertisedName;
     base::Endpoint advertisedAddress;
-    /// Where the ping came from.
+    /// Source address of the UDP packet.
     base::Endpoint source;
     std::uint32_t seqNo = 0;
-    /// Since the last pulse; nothing at the first one.
+    /// Probes sent since the previous reverse probe. Nullopt for the first reverse probe.
     std::optional<ProbeCount> probeCount;
-    /// The number fell: the process was started anew.
+    /// True if the sequence number decreased, which indicates a process restart.
     bool restarted = false;
-    /// We do not answer its ping; the nack that it then sends comes this long after.
+    /// The member's probe timeout, measured as the delay of its nack. The poller does not ack the
+    /// ping.
     std::optional<base::Duration> probeTimeout;
 };
 
-/// All that an examined contact did; engine/diagnosis says what follows from it.
+/// An endpoint check has finished. engine/diagnosis interprets the result.
 struct EndpointChecked {
     PollerCommandId id = 0;
     std::shared_ptr<const EndpointCheckResult> result;
 };
-/// A peer's bytes that we could not use, in one sentence.
+/// Data from a peer was invalid and was discarded.
 struct InputRejected {
     base::Endpoint from;
     base::LocalizedText reason;
 };
-/// Progress or end of a command; `final` is said exactly once per command id.
+/// Progress or completion of a command. Exactly one event per command ID has `final` set.
 struct PollerResult {
     PollerCommandId id = 0;
     bool final = true;

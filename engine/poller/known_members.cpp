@@ -10,14 +10,14 @@ namespace swimscope::poller {
 
 namespace {
 
-/// Begins the key of a view whose observer is not known; no name that a person gives begins so.
+/// Key prefix for views with an unknown observer. Real node names do not start with a NUL byte.
 const std::string kNameless("\0", 1);
 
 bool isNameLess(const KnownMember& member, std::string_view name) {
     return member.name() < name;
 }
 
-/// As std::lower_bound, for a row that mostly is one of the next two.
+/// Like std::lower_bound, but optimized for a match in the first two elements.
 template <typename Iterator>
 Iterator seek(Iterator from, Iterator end, const ViewRow& row) {
     for (Iterator near = from; near != end && near - from < 2; ++near) {
@@ -29,7 +29,7 @@ Iterator seek(Iterator from, Iterator end, const ViewRow& row) {
 }
 
 constexpr std::uint8_t kNetworkBits = 24;
-/// As many hosts as for IPv4: a /64 holds more than anybody could ask.
+/// Covers as many hosts as the IPv4 prefix. A /64 would be too large to act as a limit.
 constexpr std::uint8_t kNetworkBitsV6 = 120;
 constexpr std::size_t kMaxNetworks = 256;
 
@@ -63,12 +63,13 @@ void KnownMembers::replace(const std::string& key, const MemberViewRef& view) {
     }
     const StoredView previous = known == m_views.end() ? StoredView{} : known->second;
     const bool canAddMore = !previous.complete && m_all.size() < kMaxHosts;
-    // Most answers of a quiet cluster are those of the round before.
+    // Fast path: in a stable cluster, most views are unchanged since the previous round.
     if (previous.view && !canAddMore && previous.view->rows == view->rows) {
         known->second.view = view;
         return;
     }
-    // Whom there was no room for was not counted: it may come in once that view is gone.
+    // Nodes that did not fit were never counted. Subtract the old view first, because the merge may
+    // add them now.
     if (!previous.complete) {
         updateCounts(*previous.view, /*added=*/false);
     }
@@ -142,8 +143,8 @@ void KnownMembers::setTcpOnly(const base::Endpoint& address, bool only) {
     }
 }
 
-/// Takes in the names that are new and the addresses that changed. Both lists are in order of name,
-/// so one walk over the two does it. False when there was no room for some.
+/// Adds new members and updates changed addresses in one pass over both sorted lists. Returns false
+/// if some members did not fit.
 bool KnownMembers::mergeMembers(const MemberView& view) {
     bool complete = true;
     std::vector<KnownMember> newMembers;
@@ -188,7 +189,7 @@ bool KnownMembers::mergeMembers(const MemberView& view) {
     }
     ++m_version;
     if (newMembers.capacity() >= m_all.size() + newMembers.size()) {
-        // Thousands at once stay where they are.
+        // Reuse the preallocated buffer to avoid copying thousands of new members.
         m_all.swap(newMembers);
     }
     const auto middle = static_cast<std::ptrdiff_t>(m_all.size());
@@ -200,7 +201,8 @@ bool KnownMembers::mergeMembers(const MemberView& view) {
     return complete;
 }
 
-/// A name that was one too many when its view came was not counted then, so counts stop at zero.
+/// Adds or subtracts a view's contribution to the per-member counts. Counts are clamped at zero
+/// because members that did not fit were never counted.
 void KnownMembers::updateCounts(const MemberView& view, bool added) {
     auto next = m_all.begin();
     for (const ViewRow& row : view.rows) {

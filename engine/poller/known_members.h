@@ -17,19 +17,19 @@
 
 namespace swimscope::poller {
 
-/// Somebody whom a view names.
+/// A node listed in at least one member view.
 struct KnownMember {
-    /// The newest one.
+    /// The most recent identity reported for the node.
     wire::IdentityRef identity;
     std::uint32_t incarnation = 0;
-    /// Current views that name it at all, and that call it alive or suspect.
+    /// Number of current views that list the node, and number that report it alive or suspect.
     std::uint32_t listedCount = 0;
     std::uint32_t liveCount = 0;
-    /// Whether the last view that named it called it alive or suspect.
+    /// Whether the last view that listed the node reported it alive or suspect.
     bool wasLive = false;
-    /// As KnownMembers::isOutsideSubnets.
+    /// Cached result of KnownMembers::isOutsideSubnets().
     bool outsideSubnets = false;
-    /// Its own, or the default one.
+    /// The advertised port, or the default port if none is advertised.
     std::uint16_t port = 0;
 
     std::string_view name() const { return identity->name(); }
@@ -37,21 +37,22 @@ struct KnownMember {
     bool isLive() const { return liveCount > 0; }
 };
 
-/// Everybody whom the current views name, in order of name, at most kMaxHosts. The current view of
-/// an observer is the last one that was learnt and not forgotten. References stay good until the
-/// next learn() or forget().
+/// Union of the nodes in all current member views, sorted by name and limited to kMaxHosts. An
+/// observer's current view is the last one added and not removed. References stay valid until the
+/// next addView() or removeView().
 class KnownMembers {
 public:
-    /// `defaultPort` stands in for rows that name no port, as it does in memberlist.
+    /// `defaultPort` is used for rows without a port, as in memberlist.
     explicit KnownMembers(std::uint16_t defaultPort) : m_defaultPort(defaultPort) {}
 
-    /// Replaces the observer's view, and one of the same address whose observer was not known.
+    /// Replaces the observer's view, as well as any view from the same address with an unknown
+    /// observer.
     void addView(const MemberViewRef& view);
-    /// What this observer said counts no longer: it can not be reached any more.
+    /// Removes the view of an observer that has become unreachable.
     void removeView(std::string_view observer);
 
-    /// Everybody in the network of a seed may be asked, and outside of them `strangers` hosts or,
-    /// where tables name more, none.
+    /// Allows polling of all hosts in the seed's subnet. Hosts outside the seeds' subnets are
+    /// polled only while their number does not exceed the limit from setOutsideHostLimit().
     void addSeedSubnet(const base::IpAddress& seed);
     void setOutsideHostLimit(std::size_t limit) { m_maxOutsideHosts = limit; }
     bool canPoll(const base::Endpoint& address) const;
@@ -59,42 +60,45 @@ public:
         return m_outsideCount <= m_maxOutsideHosts || !member.outsideSubnets;
     }
     bool isOutsideSubnets(const base::Endpoint& address) const;
-    /// Living members that may not be asked.
+    /// Returns the number of live members that are not polled because of the outside host limit.
     std::size_t skippedCount() const {
         return m_outsideCount <= m_maxOutsideHosts ? 0 : m_liveOutsideCount;
     }
 
-    /// Members behind dskit's transport (Loki, Mimir, Tempo, Cortex) speak over TCP only: they take
-    /// no datagrams, and a stream begins with a byte of that transport. Whom the table of such a
-    /// member names is another one.
+    /// Returns true if the address uses dskit's TCP-only transport (Loki, Mimir, Tempo, Cortex),
+    /// which accepts no UDP and starts each stream with a type byte. All nodes listed by such a
+    /// node are assumed to be TCP-only as well.
     bool tcpOnly(const base::Endpoint& address) const { return m_tcpOnly.contains(address); }
     void setTcpOnly(const base::Endpoint& address, bool only);
-    /// May be pinged by datagram.
+    /// Returns true if the member may be pinged over UDP.
     bool canPing(const KnownMember& member) const {
         return member.isLive() && canPoll(member) && !tcpOnly(member.address());
     }
 
-    /// Who is named no more since the last call; at most kMaxFormer.
+    /// Returns the members that have disappeared from all views since the last call, at most
+    /// kMaxFormer.
     std::vector<KnownMember> takeReaped() { return std::exchange(m_reaped, {}); }
 
     std::span<const KnownMember> all() const { return m_all; }
     const KnownMember* find(std::string_view name) const;
-    /// Who is said to be at an address; a living one before others, then by name.
+    /// Returns the member listed at `address`, or null. Prefers live members, then the first by
+    /// name.
     const KnownMember* findByAddress(const base::Endpoint& address) const;
-    /// The first one behind `name` that may be pinged, in order of name, round and round; nothing
-    /// when there is none. For rounds: begin with "", go on with the name that came.
+    /// Returns the next pingable member after `name` in name order, wrapping around, or null if
+    /// there is none. Pass "" to start a round-robin iteration.
     const KnownMember* nextPingable(std::string_view name) const;
     std::size_t liveCount() const { return m_liveCount; }
-    /// Grows whenever somebody comes, goes, moves or changes between living and not.
+    /// Returns a counter that increases when a member is added or removed, or changes its address
+    /// or liveness.
     std::uint64_t version() const { return m_version; }
 
-    /// The current view of an observer.
+    /// Returns the observer's current view, or null.
     MemberViewRef findView(std::string_view observer) const;
 
 private:
     struct StoredView {
         MemberViewRef view;
-        /// There was room for everybody whom it names.
+        /// True if all nodes in the view fit within kMaxHosts.
         bool complete = true;
     };
 
@@ -108,7 +112,7 @@ private:
     std::uint16_t m_defaultPort;
     std::vector<KnownMember> m_all;
     std::vector<KnownMember> m_reaped;
-    /// By observer, or by the address asked where nobody knows who answered.
+    /// Keyed by observer name, or by the polled address if the observer is unknown.
     std::map<std::string, StoredView, std::less<>> m_views;
     std::size_t m_liveCount = 0;
     bool m_hasUnlisted = false;
@@ -117,12 +121,13 @@ private:
     std::vector<base::Cidr> m_networks;
     std::size_t m_outsideCount = 0;
     std::size_t m_liveOutsideCount = 0;
-    /// Of m_version when they were counted: a member that falls silent changes no address.
+    /// Value of m_version when the outside hosts were last counted. Avoids recounting an unchanged
+    /// member set.
     std::optional<std::uint64_t> m_outsideCountVersion;
     std::size_t m_maxOutsideHosts = kMaxHosts;
 };
 
-/// A row's belief makes whom it names worth asking.
+/// Returns true for alive and suspect, the states in which a node is polled.
 inline bool isLiveState(ReportedState state) {
     return state == ReportedState::Alive || state == ReportedState::Suspect;
 }

@@ -13,7 +13,7 @@
 #include "engine/base/time.h"
 #include "engine/wire/identity.h"
 
-/// What one member said about all members: the answer to a peek (protocol.md 6.5).
+/// Types for one node's member list, as returned by a push/pull (protocol.md 6.5).
 namespace swimscope::poller {
 
 enum class ReportedState : std::uint8_t {
@@ -21,29 +21,27 @@ enum class ReportedState : std::uint8_t {
     Suspect,
     Dead,
     Left,
-    Unknown,  ///< a number that memberlist does not know
+    Unknown,  ///< A state value that memberlist does not define.
 };
-/// "alive", "suspect", "dead", "left", "unknown".
+/// Returns "alive", "suspect", "dead", "left" or "unknown".
 const char* reportedStateName(ReportedState state);
 
 struct ViewRow {
-    /// Equal ones of many observers are one, so that a thousand tables of a thousand rows stay
-    /// small.
+    /// Shared between equal rows of different views, which keeps memory use low in large clusters.
     wire::IdentityRef identity;
     std::uint32_t incarnation = 0;
     ReportedState state = ReportedState::Unknown;
 
     std::string_view name() const { return identity->name(); }
-    /// With the very same identity.
+    /// Compares the identities by pointer, not by value.
     bool operator==(const ViewRow&) const = default;
 };
 
-/// The rows of one table. Copies share them, so a table that is told again as it was costs nothing,
-/// however large it is.
+/// Copy-on-write list of the rows in a member view. Copying takes constant time.
 class ViewRows {
 public:
     ViewRows() = default;
-    /// There is no moving, which would leave nothing to read.
+    /// Declared to suppress the move operations, which would leave a null list behind.
     ViewRows(const ViewRows&) = default;
     ViewRows& operator=(const ViewRows&) = default;
     ViewRows(std::vector<ViewRow> rows)
@@ -56,7 +54,7 @@ public:
     const ViewRow& operator[](std::size_t row) const { return (*m_rows)[row]; }
     const ViewRow& back() const { return m_rows->back(); }
     operator const std::vector<ViewRow>&() const { return *m_rows; }
-    /// For writing: what a copy shares is copied first.
+    /// Returns the rows for modification, detaching them first if they are shared.
     std::vector<ViewRow>& edit() { return m_rows.edit(); }
     bool operator==(const ViewRows& other) const {
         return m_rows == other.m_rows || *m_rows == *other.m_rows;
@@ -66,41 +64,43 @@ private:
     base::Ref<std::vector<ViewRow>> m_rows = base::Ref<std::vector<ViewRow>>::make();
 };
 
-/// One answer, whole or partial. Immutable and shared between threads.
+/// One node's member list, complete or partial. Immutable and shared between threads.
 struct MemberView {
-    /// Name of the member that answered; "" when nobody could be named, or not the same one twice.
+    /// Name of the responding node. Empty if it could not be identified or if `nameBefore` and
+    /// `nameAfter` differ.
     std::string observer;
-    /// Where it was asked.
+    /// The address that was polled.
     base::Endpoint address;
-    /// Whom the tables place at that address; "" nobody.
+    /// Name of the node that the member lists show at `address`. Empty if none.
     std::string expectedName;
-    /// Who answered to its name there just before the table was read, and just after it; "" nobody
-    /// that we could name. Of somebody who has been the same for some rounds, `before` is of the
-    /// round before. Where nobody was known to ask for, both came after the table.
+    /// Names acked at the address just before and just after the fetch; empty if unidentified. For
+    /// a responder that has been stable for several rounds, `nameBefore` is from the previous
+    /// round. If no name was known in advance, both pings followed the fetch.
     std::string nameBefore;
     std::string nameAfter;
-    /// By name, bytewise; no name twice (the last one counts, as everywhere in memberlist).
+    /// Sorted bytewise by name, without duplicates. As in memberlist, the last duplicate wins.
     ViewRows rows;
-    /// The application's state; its dialect reads it.
+    /// Opaque application state, decoded by the application protocol.
     base::Bytes userState;
-    /// When the request left and when the answer was complete.
+    /// Times at which the request was sent and the response was complete.
     base::Instant requestedAt{};
     base::Instant receivedAt{};
-    /// Of the answer as it came from the network.
+    /// Size of the response on the wire.
     std::size_t wireBytes = 0;
     bool encrypted = false;
-    /// Which of our keys opened it, from 0 in their order.
+    /// Zero-based index of the key that decrypted the response.
     std::size_t keyIndex = 0;
     bool compressed = false;
-    /// It came through dskit's transport: this cluster takes no datagrams.
+    /// True if fetched through dskit's transport, which does not use UDP.
     bool tcpOnly = false;
-    /// Rows or state are missing; `why` says so in one sentence.
+    /// True if rows or user state are missing. `reason` gives the cause.
     bool partial = false;
     base::LocalizedText reason;
 
-    /// Nothing when the observer does not list the name.
+    /// Returns the row for `name`, or null if the node is not listed.
     const ViewRow* find(std::string_view name) const;
-    /// As IdentityRef::prefetch, for who is at this one of `rows`.
+    /// Prefetches the identity of a later row into the CPU cache. `row` must be an element of
+    /// `rows`.
     void prefetch(const ViewRow& row) const {
         if (static_cast<std::size_t>(&rows.back() - &row) >= wire::IdentityRef::kPrefetchDistance) {
             (&row)[wire::IdentityRef::kPrefetchDistance].identity.prefetch();

@@ -9,36 +9,40 @@
 
 namespace swimscope::poller {
 
-/// How much a watcher may cost the cluster and us. Rates are upper bounds.
+/// Poller settings, mainly limits on the load placed on the cluster and this host. Rates are upper
+/// bounds.
 struct PollerOptions {
     std::uint16_t defaultPort = 7946;
-    /// Where a member can ping us; nothing: pulses are refused with a sentence.
+    /// Address at which members can ping this host. If unset, reverse probe commands fail.
     std::optional<base::Endpoint> self;
-    /// The same in the other family of addresses, where this computer has both.
+    /// Address of this host in the other IP family, on a dual-stack host.
     std::optional<base::Endpoint> otherSelf;
-    /// Of the two the one that this member can dial, if any is; `self` is there.
+    /// Returns the local address in the same IP family as `member`, falling back to `self`.
+    /// Requires `self` to be set.
     const base::Endpoint& selfFor(const base::Endpoint& member) const {
         return otherSelf && self->ip.isV4() != member.ip.isV4() ? *otherSelf : *self;
     }
-    /// Of one peek: dialling, and again for the whole answer (memberlist's TCPTimeout).
+    /// Timeout for connecting, and separately for receiving the complete response (memberlist's
+    /// TCPTimeout).
     base::Duration streamTimeout = std::chrono::seconds(10);
     base::Duration pingTimeout = std::chrono::seconds(1);
-    /// Between two peeks at one host.
+    /// Minimum time between two fetches from the same host.
     base::Duration minInterval = std::chrono::milliseconds(500);
-    /// Members read at once, beside those who say nothing.
+    /// Maximum number of concurrent fetches, not counting idle ones.
     std::size_t concurrent = 16;
     double fetchesPerSecond = 200;
-    /// Hosts outside of the seeds' networks (/24, or /64 of IPv6) that members' tables may send us
-    /// to. Where they name more, none of these is asked: a table is a stranger's word.
+    /// Maximum number of hosts to poll outside the seeds' subnets (/24 for IPv4, /120 for IPv6). If
+    /// the member lists contain more, none of them is polled, because member lists are untrusted
+    /// input.
     std::size_t maxOutsideHosts = kMaxHosts;
-    /// Pings of the tap in all. Each takes one retransmission of each broadcast that rides on its
-    /// ack.
+    /// Default total ping rate for gossip sampling. Each ack consumes one retransmission of every
+    /// broadcast that it carries.
     double samplesPerSecond = 5;
     double maxSamplesPerSecond = 50;
-    /// Borrowed pings: to one helper, and in all.
+    /// Maximum indirect probe requests per second, per helper and in total.
     double linksPerHelper = 1;
     double linksPerSecond = 50;
-    /// Our streams compress what they send; answers are read either way.
+    /// Compresses outgoing TCP messages. Compressed responses are always accepted.
     bool compression = false;
 };
 

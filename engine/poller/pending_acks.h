@@ -11,11 +11,12 @@
 
 namespace swimscope::poller {
 
-/// What waits for an answer under a sequence number, each until its own time; at most kMaxWaiting.
+/// Requests awaiting a reply, keyed by sequence number, each with its own deadline. Stores at most
+/// kMaxWaiting entries.
 template <typename T>
 class PendingAcks {
 public:
-    /// False when there is no room.
+    /// Adds a pending request. Returns false if the table is full.
     bool add(std::uint32_t seqNo, base::Instant until, T value) {
         if (m_waiting.size() >= kMaxWaiting) {
             return false;
@@ -38,7 +39,7 @@ public:
         m_timers.cancel(seqNo);
         return value;
     }
-    /// One whose time is over.
+    /// Removes and returns one expired request, if there is any.
     std::optional<T> takeDue(base::Instant now) {
         const auto seqNo = m_timers.takeDue(now);
         return seqNo ? take(*seqNo) : std::nullopt;

@@ -46,7 +46,8 @@ void Poller::Impl::datagram(base::Instant at, const base::Endpoint& from, base::
 void Poller::Impl::message(wire::MessageType type, base::BytesView body) {
     using wire::MessageType;
     scratch.clear();
-    // What nobody waits for is late or somebody else's, and no fault of its sender.
+    // Unmatched replies are late or meant for another node, so they are ignored instead of
+    // rejected.
     const auto pass = [&](const auto& decoded, auto offerTo) {
         if (!decoded) {
             reject(base::phrase(

@@ -13,12 +13,12 @@
 
 namespace swimscope::poller {
 
-/// Reads a cluster without joining it. It asks (empty push/pulls, pings, borrowed pings), listens,
-/// and never announces, accuses, repeats or stores anything at a member: see Sender for how that is
-/// made certain. A machine like a node: no clock, no sockets, no threads.
+/// Observes a cluster without joining it. The poller sends empty push/pulls, pings and indirect
+/// probes but never changes membership state; Sender enforces this. Like the node, it is a state
+/// machine without a clock, sockets or threads.
 ///
-/// Its inbound streams are closed unread: nobody has a reason to dial somebody who is no member. A
-/// ping that comes in is heard (see ReverseProbeReceived) and not answered.
+/// Inbound TCP connections are closed unread, since the poller is not a member. Inbound pings are
+/// recorded (see ReverseProbeReceived) but not acked.
 class Poller final : public io::StateMachine {
 public:
     struct Counters {
@@ -26,7 +26,8 @@ public:
         std::uint64_t failed = 0;
         std::uint64_t pings = 0;
         std::uint64_t indirectProbes = 0;
-        /// Gossip that rode on acks: each cost its teller one retransmission.
+        /// Number of piggybacked gossip messages received. Each consumed one retransmission at its
+        /// sender.
         std::uint64_t gossip = 0;
         std::uint64_t datagramsSent = 0;
         std::uint64_t bytesSent = 0;
@@ -36,26 +37,25 @@ public:
         bool operator==(const Counters&) const = default;
     };
 
-    /// `seed` decides everything that chance decides, cipher nonces included: outside of
-    /// simulations it must be unpredictable.
+    /// `seed` determines all randomness, including encryption nonces. It must be unpredictable
+    /// outside of simulations.
     Poller(PollerOptions options, wire::Security security, std::uint64_t seed);
     ~Poller() override;
 
     void command(base::Instant now, PollerCommandId id, PollerCommand command);
-    /// The keys or what they are used for have changed; what is open goes on with the new ones.
+    /// Replaces the keys and security settings. Open connections continue with the new settings.
     void setSecurity(wire::Security security);
-    /// This computer has another address by now: where members can ping us.
+    /// Updates the addresses at which members can ping this host.
     void setSelf(const base::Endpoint& self, std::optional<base::Endpoint> other);
-    /// A node of ours beside this watcher: a round that comes to `at` takes the table from `read`
-    /// instead of dialling. `read` is called in the middle of an input; empty: no such node any
-    /// more.
+    /// Registers the local node. Poll rounds call `read` instead of connecting to `address`. `read`
+    /// is called while an input is being processed. Pass an empty function to unregister.
     void setLocalNode(const base::Endpoint& address,
                       std::function<MemberViewRef(base::Instant)> read);
     void takeEvents(std::vector<PollerEvent>& out);
-    /// Gossip is kept as it comes, for a node of ours beside this watcher. Each ack to us takes one
-    /// of the few retransmissions of the news that rides on it, which that node must not miss.
+    /// Enables buffering of raw gossip for the local node. Each ack to the poller consumes one of a
+    /// broadcast's few retransmissions, which the local node would otherwise miss.
     void setGossipCapture(bool enabled);
-    /// All that has come since the last call.
+    /// Moves the gossip buffered since the last call into `out`.
     void takeGossip(std::vector<GossipMessage>& out);
     Counters counters() const;
 

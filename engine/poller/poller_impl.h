@@ -9,15 +9,14 @@
 
 namespace swimscope::poller {
 
-/// Routes inputs to activities, and nothing else. A further activity is one more line in
-/// createActivities().
+/// Routes inputs to the activities. Register new activities in createActivities().
 struct Poller::Impl final : wire::PacketSink {
     Impl(PollerOptions options, wire::Security security, std::uint64_t seed)
         : context(options, std::move(security), seed) {
         createActivities();
     }
 
-    // poller.cpp
+    // Defined in poller.cpp.
     void createActivities();
     void command(base::Instant at, PollerCommandId id, PollerCommand command);
     void datagram(base::Instant at, const base::Endpoint& from, base::BytesView bytes);
@@ -43,7 +42,7 @@ struct Poller::Impl final : wire::PacketSink {
     std::uint64_t bytesReceived = 0;
     bool captureGossip = false;
     std::vector<GossipMessage> gossip;
-    /// The datagram in hand.
+    /// Arrival time and source address of the packet being decoded.
     base::Instant now{};
     base::Endpoint sender;
 };

@@ -24,9 +24,9 @@ const wire::Security& plainSecurity() {
     return kPlain;
 }
 
-/// Where the hello's random bytes go.
+/// Offset of the random field in the ClientHello.
 constexpr std::size_t kTlsRandom = 11;
-/// TLS 1.2, with what servers of the last ten years accept; RFC 5246 section 7.4.1.2.
+/// TLS 1.2 ClientHello with widely supported parameters (RFC 5246 section 7.4.1.2).
 constexpr std::uint8_t kTlsHello[] = {
     0x16, 0x03, 0x01, 0x00, 0x61,  // record: handshake, 97 bytes
     0x01, 0x00, 0x00, 0x5d,        // client hello, 93 bytes
@@ -50,7 +50,8 @@ Sender::Sender(const wire::Security& security, bool compression, std::uint64_t s
     : m_security(security),
       m_compression(compression),
       m_random(seed),
-      // A number that a member's own pings are unlikely to carry: pulses tell the two apart by it.
+      // Start in a range that members' own sequence numbers are unlikely to reach, so that the two
+      // cannot be confused.
       m_seqNo(0x80000000u | static_cast<std::uint32_t>(m_random.below(0x40000000u))),
       m_lastStream(static_cast<std::uint64_t>(-1)) {}
 

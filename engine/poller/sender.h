@@ -11,55 +11,55 @@
 
 namespace swimscope::poller {
 
-/// The one door through which a watcher's bytes leave. It takes pings, indirect pings, the empty
-/// push/pull, some fixed bytes by which the doctor finds out that no member listens, and questions
-/// in an application's words; it has no way to say anything else: no alive, suspect or dead message
-/// and no node record can be sent by this floor.
+/// Encodes all outgoing traffic of the poller. Supports only pings, indirect pings, the empty
+/// push/pull, fixed byte sequences for endpoint checks, and application queries. By design, the
+/// poller cannot send alive, suspect or dead messages or node records.
 class Sender {
 public:
-    /// `security` is borrowed. Cipher nonces are drawn from `seed`.
+    /// `security` must outlive the sender. `seed` seeds the generator for encryption nonces.
     Sender(const wire::Security& security, bool compression, std::uint64_t seed);
 
-    /// Numbers of our pings; never 0.
+    /// Returns the next ping sequence number, which is never 0.
     std::uint32_t nextSeqNo();
 
     void ping(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node);
-    /// Asks `helper` to ping `target`, nack wanted.
+    /// Asks `helper` to ping `target` and to send a nack on timeout.
     void indirectPing(const base::Endpoint& helper, std::uint32_t seqNo,
                       const base::Endpoint& target, std::string_view node);
-    /// A ping whose ack goes to somebody else: memberlist answers at the address that a ping names
-    /// (protocol.md 4.1). With the number of a ping that `replyAddress` waits for, it tells whether
-    /// what `to` sends arrives there.
+    /// Sends a ping whose ack goes to `replyTo`, since memberlist replies to the source address in
+    /// the ping (protocol.md 4.1). With a sequence number that `replyTo` is waiting for, this tests
+    /// the path from `to` to `replyTo`.
     void pingWithReplyTo(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node,
                          const base::Endpoint& replyTo, std::string_view replyName);
 
-    /// A user message, for one member only.
+    /// Sends a user message to a single member over UDP.
     void appQuery(const base::Endpoint& to, base::BytesView payload);
 
     io::ExchangeId open(const base::Endpoint& to, base::Duration timeout,
                         std::string_view node = {});
-    /// The label header first where there is a label; once per stream, before anything else.
+    /// Sends the label header if a label is configured. Call once per stream, before any message.
     void label(io::ExchangeId stream);
-    /// A push/pull with no nodes, no state and join off. In the clear when `encrypt` is off.
+    /// Sends a push/pull without nodes, user state or join flag. Sends plaintext if `encrypt` is
+    /// false.
     void emptyPushPull(io::ExchangeId stream, bool encrypt = true);
-    /// As a watcher with other keys would send it; `under` is borrowed for the call.
+    /// Sends an empty push/pull with the given security settings instead of the configured ones.
     void emptyPushPull(io::ExchangeId stream, const wire::Security& security);
     void streamPing(io::ExchangeId stream, std::uint32_t seqNo, std::string_view node,
                     bool encrypt = true);
-    /// The byte by which dskit's transport is told that a stream begins; before the label.
+    /// Sends the byte that starts a stream in dskit's transport. Must precede the label.
     void dskitStream(io::ExchangeId stream);
-    /// The byte that begins a label, and the rest of one that nobody uses: what stands between the
-    /// two tells who reads labels.
+    /// Send the first byte of a label header and the rest of a dummy label. The peer's behavior
+    /// between the two shows whether it parses labels.
     void labelPrefix(io::ExchangeId stream);
     void labelSuffix(io::ExchangeId stream);
-    /// Ends of lines: what a server of lines, HTTP for one, waits for before it complains.
+    /// Sends CRLF twice, which makes line-based servers such as HTTP return an error.
     void lineTerminators(io::ExchangeId stream);
-    /// A TLS greeting that leads to nothing.
+    /// Sends a TLS ClientHello. The handshake is never completed.
     void tlsHello(io::ExchangeId stream);
     void close(io::ExchangeId stream);
     io::ResolveId resolve(std::string host, std::uint16_t port);
 
-    /// Datagrams and bytes that left, for the counters.
+    /// Return the numbers of UDP packets and total bytes sent.
     std::uint64_t datagrams() const { return m_datagrams; }
     std::uint64_t bytes() const { return m_bytes; }
     void takeActions(std::vector<io::Action>& out);

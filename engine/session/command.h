@@ -10,25 +10,26 @@
 #include "engine/events/connection_state.h"
 #include "engine/poller/command.h"
 
-/// What a person or a script asks of a session. Each is answered by outcome reports with its id.
+/// Commands that a user or a script submits to a session. The session answers each one with result
+/// events that carry the command's ID.
 namespace swimscope::session {
 
 using events::AccessMode;
 
-/// Raises or lowers what we may send, while the session runs. To Join: our node joins by the seeds;
-/// from Join: it leaves first. Without a level the outcome's text says where we stand, since when,
-/// and what happens next.
+/// Changes the access mode of a running session. Switching to Join mode joins the local node
+/// through the seeds, and switching away from it leaves the cluster first. Without a mode, the
+/// result text describes the connection state, when it began and the next step.
 struct SetModeCommand {
     std::optional<AccessMode> mode = std::nullopt;
 };
-/// Joins by these seeds besides those of the settings.
+/// Joins the cluster through these seeds in addition to the configured ones.
 struct JoinCommand {
     std::vector<std::string> seeds;
-    /// Also where that makes one cluster of two.
+    /// Allows the join even if it merges two separate clusters.
     bool allowMerge = false;
 };
 struct LeaveCommand {};
-/// Roster report, then an outcome.
+/// Requests the member list. The session emits a MemberListing event and then the result.
 struct MembersCommand {};
 struct SendCommand {
     std::string node;
@@ -42,43 +43,49 @@ struct SendCommand {
 struct BroadcastCommand {
     base::Bytes payload;
     std::string contentType = "text/plain";
-    /// As in Send. Swimscope nodes also retransmit and deduplicate a broadcast with an envelope.
+    /// Wraps the payload as in SendCommand. Swimscope nodes also retransmit and deduplicate a
+    /// broadcast with an envelope.
     bool envelope = false;
 };
 /// A Serf user event. In a Consul cluster it is encoded in Consul's envelope.
 struct UserEventCommand {
     std::string name;
     base::Bytes payload;
-    /// Of several events of this name in quick succession handlers get the last one only.
+    /// If several events with this name arrive in quick succession, Serf handlers receive only the
+    /// last one.
     bool coalesce = false;
 };
 struct PingCommand {
     std::string node;
-    /// "IP" or "IP:PORT" of a node that is not listed; empty is where the member is reached.
+    /// "IP" or "IP:PORT" of a node that is not in the member list. If empty, the member's known
+    /// address is used.
     std::string address = {};
 };
 struct SetMetaCommand {
     base::Bytes meta;
 };
-/// Merged into the present tags; a tag with an empty value is removed.
+/// Merges tags into those of the local node. A tag with an empty value is removed.
 struct SetTagsCommand {
     apps::Tags tags;
 };
-/// Traffic report with everything that is counted, then the outcome "health score 0 (healthy)".
+/// Requests a NodeMetrics event with all counters, followed by a result such as "health score 0
+/// (healthy)".
 struct HealthCommand {};
-/// Outcome text says how many keys; never the keys.
+/// Lists or changes the gossip keys. The result text contains the number of keys, never the keys
+/// themselves.
 struct KeysCommand {
     enum class Action { List, Add, Use, Remove };
     Action action = Action::List;
     base::Bytes key;
 };
-/// Switches refusing plaintext and encrypting what we send, while running; says how both stand.
+/// Sets whether a running node rejects unencrypted incoming messages and encrypts outgoing ones.
+/// The result reports both settings.
 struct VerifyCommand {
     std::optional<bool> incoming = std::nullopt;
     std::optional<bool> outgoing = std::nullopt;
 };
-/// A node of the demo or of a lab: kill without a leave, or bring back under the same name and
-/// address.
+/// Commands that kill a demo or lab node without a graceful leave, or restart it with the same name
+/// and address.
 struct KillNodeCommand {
     std::string node;
 };
@@ -90,11 +97,13 @@ struct AcknowledgeCommand {
     std::string node;
     bool acknowledged = true;
 };
-/// Asks agents of Serf where those are whom their lists alone remember, from now on. Whoever has a
-/// tap or has joined does so by itself; who only peeks sends no agent a message without this word.
+/// Enables querying Serf agents for the addresses of failed nodes that remain only in Serf's member
+/// lists. Observe and Join mode do this automatically. TCP-only Observe mode sends no message to an
+/// agent without this command.
 struct LocateFailedCommand {};
-/// Has every member ping every other. That sends datagrams, which nobody expects of who only peeks:
-/// without `agreed`, once in a session, the answer is how many would go to whom.
+/// Asks every node to ping every other node. This sends UDP packets, so TCP-only Observe mode
+/// requires `confirmed` once per session. Without it, the result only states how many packets would
+/// be sent and to which nodes.
 struct ConnectivityCommand {
     bool confirmed = false;
 };

@@ -33,14 +33,16 @@ base::Result<base::Bytes> readPayload(Arguments& arguments, bool hex) {
     return bytes;
 }
 
-/// Options may come in any order before the first plain word.
+/// Options of `send` and `broadcast`. They may appear in any order before the first positional
+/// argument.
 struct SendOptions {
     bool bestEffort = false;
     bool envelope = false;
     bool hex = false;
 };
 
-/// Keeps a mistyped option from being sent as part of the message.
+/// Returns the error for an unknown option, so that a mistyped option is not sent as part of the
+/// message.
 base::Error makeOptionError(Arguments& arguments) {
     return {base::phrase("Invalid option {0}: run help for the options, or quote the text.",
                          base::truncateText(arguments.take(), kMaxQuotedLength))};
@@ -352,7 +354,8 @@ constexpr std::array<CommandSpec, 25> kCommandSpecs{{
     {"quit", "quit", "Leaves and ends the program.", nullptr},
 }};
 
-/// Once one word needs quotes all get them, so that what they begin with is still one beginning.
+/// Returns the candidates that start with `prefix`. If one of them needs quotes, all are quoted so
+/// that they keep a common prefix.
 std::vector<std::string> filterByPrefix(const std::vector<std::string>& candidates,
                                         std::string_view prefix, bool inQuotes) {
     std::vector<std::string> found;

@@ -9,26 +9,27 @@
 
 namespace swimscope::session {
 
-/// Words that only the surface understands.
+/// Console commands that the GUI or CLI handles itself instead of submitting them to the session.
 struct HelpRequest {};
 struct QuitRequest {};
 using ConsoleLine = std::variant<SessionCommand, HelpRequest, QuitRequest>;
 
-/// One line typed by a person into a command (grammar: helpText()); an error is a sentence that
-/// says what was expected. Quotes group words; `\"` and `\\` inside them escape.
+/// Parses one console line; helpText() describes the grammar. An error states what was expected.
+/// Double quotes group words, and `\"` and `\\` are escapes inside them.
 base::Result<ConsoleLine> parseConsoleLine(std::string_view line);
 
-/// Every command with its arguments and one sentence, a line each.
+/// Returns the usage and a short description of every console command.
 std::string helpText();
 
-/// Words that may stand in a line from byte `from` on, each quoted where the line needs it.
+/// Candidates that can replace the line from byte offset `from` onward. They are quoted where
+/// necessary.
 struct Completion {
     std::size_t from = 0;
     std::vector<std::string> candidates;
 };
 
-/// Completions of the last word, begun or about to: command names, options, then the given node
-/// names.
+/// Completes the last word of the line, which may be empty. Candidates are command names, options
+/// and the given node names.
 Completion completeConsoleLine(std::string_view line, const std::vector<std::string>& nodeNames);
 
 }  // namespace swimscope::session

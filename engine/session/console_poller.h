@@ -4,7 +4,7 @@
 #include "engine/poller/command.h"
 #include "engine/session/console_tokenizer.h"
 
-/// The words of the console that only a watching session obeys. An error says what was expected.
+/// Parsers for the console commands that the poller executes. An error states what was expected.
 namespace swimscope::session {
 
 base::Result<poller::PollerCommand> parseFetch(Arguments& arguments);

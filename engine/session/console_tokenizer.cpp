@@ -4,7 +4,8 @@ namespace swimscope::session {
 
 namespace {
 
-/// Reads a quoted word from after its opening quote; false when the quote never ends.
+/// Reads a quoted string, starting after its opening quote. Returns false if the closing quote is
+/// missing.
 bool readQuoted(std::string_view line, std::size_t& at, std::string& text) {
     while (at < line.size() && line[at] != '"') {
         if (line[at] == '\\' && at + 1 < line.size() &&

@@ -11,26 +11,27 @@ namespace swimscope::session {
 
 struct ConsoleToken {
     std::string text;
-    /// Where it begins in the line, its quote included, and the place behind its end.
+    /// Byte range of the token in the line, including its quotes. `end` is exclusive.
     std::size_t begin = 0;
     std::size_t end = 0;
 };
 
 inline constexpr std::string_view kWhitespace = " \t\r\n";
 
-/// The words of a line and whether every quote was closed; one left open ends with the line.
+/// Returns the tokens of a line and whether all quotes were closed. An unclosed quote extends to
+/// the end of the line.
 std::pair<std::vector<ConsoleToken>, bool> scanTokens(std::string_view line);
 
-/// The words of a line; quotes group, `\"` and `\\` inside them escape. An error when a quote never
-/// ends.
+/// Splits a line into tokens. Double quotes group words, and `\"` and `\\` are escapes inside them.
+/// Fails on an unclosed quote.
 base::Result<std::vector<ConsoleToken>> tokenize(std::string_view line);
 
-/// True when a line would take the word apart or lose it.
+/// Returns true if the word is empty or contains whitespace or a double quote.
 bool needsQuotes(const std::string& word);
-/// The word as tokenize() reads it back, whatever it holds.
+/// Quotes and escapes a word so that tokenize() returns it unchanged.
 std::string quoteToken(const std::string& word);
 
-/// The words of one line after its command, taken from the front.
+/// Cursor over the tokens that follow the command name on a console line.
 class Arguments {
 public:
     Arguments(std::string_view line, std::vector<ConsoleToken> tokens)

@@ -15,9 +15,9 @@
 
 namespace swimscope::session {
 
-/// The facade of any engine: ids and the mailbox on the caller's side, the engine on its own
-/// thread. An Engine has bind, start, execute, finish, roster and countDropped, as a LiveEngine
-/// does.
+/// Session implementation that runs an engine on its own thread, assigns command IDs and queues
+/// events for the caller. `Engine` must provide the same lifecycle, command and member listing
+/// methods as LiveEngine.
 template <typename Engine, typename Settings, typename Facade = Session>
 class EngineSession : public Facade {
 public:
@@ -63,7 +63,7 @@ public:
     }
 
 protected:
-    /// To the engine, whatever of its commands it is.
+    /// Posts a command of any type that the engine accepts to the engine thread and returns its ID.
     template <typename AnyCommand>
     swim::CommandId post(AnyCommand command) {
         const swim::CommandId id = ++m_lastId;

@@ -4,7 +4,8 @@
 
 namespace swimscope::session {
 
-/// A seed nobody can foresee, from the system: the only place where chance enters the engine.
+/// Returns an unpredictable seed from the system. This is the engine's only source of
+/// nondeterministic randomness.
 std::uint64_t randomSeed();
 
 }  // namespace swimscope::session

@@ -12,11 +12,12 @@
 
 namespace swimscope::session {
 
-/// The user events that this session has told or sent. Whoever joins again is handed what members
-/// remember once more (protocol.md 8.2), and nothing of that is news.
+/// Tracks the user events that this session has reported or sent. Serf replays recent events to a
+/// node that rejoins (protocol.md 8.2), and those must not be reported again.
 class UserEventDeduplicator {
 public:
-    /// False when it was told before, or is our own that comes back.
+    /// Records an event. Returns false if it is a replay of one that was already reported or sent
+    /// by this session.
     bool add(const apps::UserEvent& event) {
         Key key(event.lamport, event.name, std::string(base::asText(event.payload)));
         if (event.historical && std::find(m_seen.begin(), m_seen.end(), key) != m_seen.end()) {
@@ -32,16 +33,16 @@ public:
         remember(std::move(key));
         return isNew;
     }
-    /// We sent it; when by Serf's clock is not known.
+    /// Records an event sent by this session. Its Lamport time is not known yet.
     void recordSent(const std::string& name, base::BytesView payload) {
         remember({kUnknownTime, name, std::string(base::asText(payload))});
     }
 
 private:
     using Key = std::tuple<std::uint64_t, std::string, std::string>;
-    /// No event has this time.
+    /// Placeholder Lamport time for sent events. No real event has this value.
     static constexpr std::uint64_t kUnknownTime = std::numeric_limits<std::uint64_t>::max();
-    /// As many as a Serf agent remembers.
+    /// Matches the size of a Serf agent's event buffer.
     static constexpr std::size_t kCapacity = 512;
 
     void remember(Key key) {
@@ -54,10 +55,10 @@ private:
     std::deque<Key> m_seen;
 };
 
-/// What a session tells once.
+/// State for notifications and confirmations that occur only once per session.
 struct OneTimeState {
     UserEventDeduplicator userEvents;
-    /// What measuring links sends, to whoever only peeks.
+    /// True once the user has confirmed connectivity measurements in TCP-only Observe mode.
     bool measurementConfirmed = false;
 };
 

@@ -9,16 +9,16 @@
 
 namespace swimscope::session {
 
-/// Where a command line says that gossip keys are.
+/// Gossip keys and the key file given on the command line.
 struct KeySources {
     std::vector<std::string> keys;
     std::optional<std::string> file;
 };
 
-/// Raw keys of the command line, of the file, which has at most kMaxKeyFile bytes, then of the
-/// variable SWIMSCOPE_KEYS; base::parseKeys reads each of them. A source that is named and holds no
-/// key is an error: whoever names one wants encryption, and joining without it would be the wrong
-/// surprise. No error repeats a key.
+/// Returns the raw keys from the command line, the key file (at most kMaxKeyFile bytes) and
+/// SWIMSCOPE_KEYS, in that order. Each source is parsed by base::parseKeys. A source that is given
+/// but contains no key is an error, so that the node never joins unencrypted by accident. Error
+/// messages never contain a key.
 base::Result<std::vector<base::Bytes>> readKeySources(
     const KeySources& sources, const std::optional<std::string>& environment);
 

@@ -15,39 +15,39 @@
 #include "engine/sim/timeline/lab_command.h"
 #include "engine/swim/options.h"
 
-/// The lab: a cluster of real nodes on its own engine thread in which one can intervene, seen
-/// from any of its nodes. Simulated, and paced against the wall clock, it can be stopped and
-/// rewound; live, on real sockets, others can join it.
+/// Settings of a lab: a cluster of real nodes on its own engine thread that accepts lab actions and
+/// can be viewed from any node. A simulated lab is paced by the wall clock and can be paused and
+/// rewound. A live lab uses real sockets, so external nodes can join it.
 namespace swimscope::session {
 
 struct LabSettings {
-    /// Not given: 50 nodes and seed 1, or what the script says.
+    /// If unset, the script's values apply, or 50 nodes and seed 1 by default.
     std::optional<std::size_t> nodes;
     std::optional<std::uint64_t> seed;
     swim::Timing timing = swim::Timing::Lan;
-    /// Raw gossip keys, the first encrypts; and the label of the cluster.
+    /// Raw gossip keys, primary key first, and the cluster label.
     std::vector<base::Bytes> keys;
     std::string label;
     bool converged = true;
     sim::Link link;
-    /// Options of every node by the names that scripts use (engine/sim/README.md), with the value
-    /// as it stands there: {"suspicionMult", "6"}, {"buddySystem", "no"}, {"gossipNodes", "2"}.
+    /// Options for all nodes, with names and values in script syntax (engine/sim/README.md):
+    /// {"suspicionMult", "6"}, {"buddySystem", "no"}, {"gossipNodes", "2"}.
     std::map<std::string, std::string> options;
-    /// A script instead of everything above but nodes and seed.
+    /// Lab script. It replaces all settings above except `nodes` and `seed`.
     std::string script;
-    /// A run that SaveRun gave, instead of all of that: goes to its end and compares the hash.
+    /// A run produced by `SaveRun`. It replaces all settings above. The lab replays the run to its
+    /// end and verifies the hash.
     std::string savedRun;
-    /// Go on at once.
+    /// Starts running immediately instead of paused.
     bool running = true;
-    /// Real nodes on loopback sockets in wall time, which other programs may join, instead of a
-    /// simulation: 10 of them when nothing else is said. Wall time can be neither stopped nor gone
-    /// back in, so a script may only say how the cluster is made, and there is no saved run.
+    /// Runs nodes in real time on loopback sockets instead of simulating them (default: 10 nodes).
+    /// External nodes can join. A live lab cannot be paused, rewound or saved, and its script may
+    /// only describe the initial cluster.
     bool live = false;
-    /// Of a live lab: "plain" or "serf", which is what programs from outside must speak too.
+    /// Application protocol of a live lab, "plain" or "serf". External nodes must use the same one.
     std::string app = "plain";
-    /// Of a live lab: the address of this computer on which its nodes listen. Whoever reaches it
-    /// can join: with a loopback address the programs on this computer, else everybody in its
-    /// network.
+    /// Local address on which the nodes of a live lab listen. Any program that can reach it can
+    /// join, so a non-loopback address opens the lab to the network.
     std::string bind = "127.0.0.1";
 };
 
@@ -92,23 +92,24 @@ using sim::UndoAction;
 
 class Lab : public Session {
 public:
-    /// Returns the command's id at once; the outcome is a report with that id.
+    /// Submits a lab command and returns its ID immediately. The result arrives as an event with
+    /// that ID.
     virtual swim::CommandId control(LabCommand command) = 0;
-    /// The newest picture, never null; waits for nothing. Number 0 shows no nodes: the cluster is
-    /// being made. Made at most 60 times a second, and after
-    /// every command.
+    /// Returns the latest frame without blocking; never null. Frame 0 has no nodes because the
+    /// cluster is still being created. Frames are built at most 60 times per second and after every
+    /// command.
     virtual std::shared_ptr<const LabFrame> frame() const = 0;
 };
 
-/// Starts a lab on its own engine thread. An error is one sentence; about a script or a saved run
-/// it names the line. `onWake` as for a member. Of the other commands of a session it takes those
-/// that a simulated node can do, at the viewpoint, as interventions.
+/// Starts a lab on its own engine thread. An error in a script or saved run includes the line
+/// number. `onWake` works as in a live session. Session commands that a simulated node supports are
+/// applied to the viewpoint node as lab actions.
 base::Result<std::unique_ptr<Lab>> startLab(LabSettings settings, std::function<void()> onWake);
 
-/// Whether they can be started; an error as from startLab.
+/// Checks the settings without starting a lab. Returns the same errors as startLab().
 base::Status validateLab(const LabSettings& settings);
 
-/// The script that settings without one amount to.
+/// Returns the lab script equivalent to settings that do not contain a script.
 std::string makeLabScript(const LabSettings& settings);
 
 }  // namespace swimscope::session

@@ -6,140 +6,154 @@
 
 #include "engine/base/time.h"
 
-/// Limits and times of this floor.
+/// Size limits and timing constants of the session layer.
 namespace swimscope::session {
 
 inline constexpr std::size_t kMaxNodeName = 255;
-/// A key file that is longer holds something else.
+/// Maximum size of a key file in bytes. A larger file is assumed not to be a key file.
 inline constexpr std::size_t kMaxKeyFile = 65536;
-/// Of a lab's script or saved run.
+/// Maximum size of a lab script or saved run in bytes.
 inline constexpr std::size_t kMaxScriptFile = 16u << 20;
-/// Of what somebody typed, repeated in a sentence.
+/// Maximum length of user input that is quoted in an error message.
 inline constexpr std::size_t kMaxQuotedLength = 80;
 inline constexpr std::size_t kMaxDemoNodes = 200;
-/// Reports that may wait for a reader before samples merge and go.
+/// Number of queued events above which samples are merged or dropped.
 inline constexpr std::size_t kEventQueueCapacity = 65536;
-/// Payloads and tables that may wait for a reader; a payload beyond half of it is cut.
+/// Maximum bytes of payloads and member lists in the event queue. A payload larger than half of
+/// this is truncated.
 inline constexpr std::size_t kEventQueueBytes = 128u << 20;
 
-/// Members that come within this are told together, so many of them as one report.
+/// Joins within this window are reported together. kMinJoinBatch or more are combined into a single
+/// event.
 inline constexpr base::Duration kJoinBatchWindow = std::chrono::milliseconds(50);
 inline constexpr std::size_t kMinJoinBatch = 16;
 
-/// A push/pull state above this share of what an encrypted stream may carry is worth a warning.
+/// Warn when the push/pull state exceeds this percentage of the size limit for encrypted streams.
 inline constexpr std::size_t kStateWarnPercent = 60;
 
-/// News of a watcher that come together are judged together.
+/// Delay before an evaluation, so that poller events that arrive together are evaluated together.
 inline constexpr base::Duration kEvaluateDelay = std::chrono::milliseconds(50);
-/// Of a large cluster that takes long, and our node has pings to answer: the pause is so many times
-/// as long as the last judgement took, but never longer than the maximum.
+/// The delay between evaluations is this multiple of the last evaluation's duration, up to
+/// kMaxEvaluateDelay. This leaves the local node time to answer pings in a large cluster.
 inline constexpr int kEvaluateDelayFactor = 400;
 inline constexpr base::Duration kMaxEvaluateDelay = std::chrono::seconds(5);
 inline constexpr base::Duration kTickInterval = std::chrono::seconds(1);
-/// A member's tick comes so much earlier than its probe, whose round trip it would lengthen.
+/// The session tick runs this long before a probe, so that it does not inflate the probe's
+/// round-trip time.
 inline constexpr base::Duration kTickBeforeProbe = std::chrono::microseconds(20);
-/// Between two judgements of a healthy cluster of which nothing new is heard, and between two looks
-/// of a member that rests; so many reports of routine wait for the next of these.
+/// Interval between evaluations of a healthy, unchanged cluster, and between refreshes of an idle
+/// local node. Up to kMaxDeferredEvents routine events wait for the next refresh.
 inline constexpr base::Duration kHealthyInterval = std::chrono::seconds(5);
 inline constexpr std::size_t kMaxDeferredEvents = 64;
-/// A member hands its own table to the record of the cluster this often when nothing changes in it.
+/// Interval at which the local node passes its unchanged member list to the analyzer.
 inline constexpr base::Duration kLocalViewInterval = std::chrono::seconds(5);
-/// When something does, the pause is so long for each row, and no longer than that.
+/// Delay per member before a changed member list is passed to the analyzer. The total is capped at
+/// kLocalViewInterval.
 inline constexpr base::Duration kLocalViewDelayPerRow = std::chrono::microseconds(200);
-/// Between two times that the members of a cluster are written to their file, and what is read of
-/// such a file.
+/// Interval between writes of the state file, and the maximum file size that is read.
 inline constexpr base::Duration kSaveInterval = std::chrono::seconds(30);
 inline constexpr std::size_t kMaxStateFile = 8u << 20;
-/// Members known from an earlier start that are asked like seeds.
+/// Maximum number of members restored from the state file that are polled as additional seeds.
 inline constexpr std::size_t kMaxRestoredSeeds = 64;
-/// Members without an address that agents are asked about, and how long until the next agent is.
+/// Maximum number of members whose address is looked up through Serf agents, and the retry interval
+/// per member.
 inline constexpr std::size_t kMaxLookups = 64;
 inline constexpr base::Duration kLookupRetry = std::chrono::seconds(10);
-/// Links are measured by themselves no more often than this, and in no larger cluster.
+/// Minimum interval and maximum cluster size for automatic connectivity measurements.
 inline constexpr base::Duration kAutoMeasureInterval = std::chrono::seconds(30);
 inline constexpr std::size_t kMaxAutoMeasureNodes = 60;
-/// Hosts outside of the seeds' networks that are asked without permission: as many as a /24 holds.
+/// Maximum number of hosts outside the seeds' networks that are polled without explicit permission
+/// (the size of a /24).
 inline constexpr std::size_t kMaxOutOfSubnetHosts = 256;
-/// A seed that does not answer is asked again after this, doubling up to the maximum.
+/// Initial retry delay for an unresponsive seed. It doubles up to kSeedBackoffMax.
 inline constexpr base::Duration kSeedBackoffMin = std::chrono::seconds(1);
 inline constexpr base::Duration kSeedBackoffMax = std::chrono::seconds(4);
-/// A member first reads what the cluster speaks, for so long at most.
+/// Maximum time that the local node waits for a poll to detect the application protocol before
+/// joining.
 inline constexpr base::Duration kPreJoinPollTimeout = std::chrono::seconds(2);
-/// Whoever hears none of several others for so long is cut off from them.
+/// The local node counts as isolated if it has several peers and receives nothing from them for
+/// this long.
 inline constexpr base::Duration kIsolationTimeout = std::chrono::seconds(8);
-/// Members are given so long to ping a computer that wants to join, and each is asked this often.
+/// Time allowed for a reverse probe to reach this host before a join, and the interval at which
+/// each member is asked for one.
 inline constexpr base::Duration kInboundCheckTimeout = std::chrono::seconds(5);
 inline constexpr base::Duration kReverseProbeInterval = std::chrono::seconds(1);
-/// Others who were alive when we last had company, asked like seeds when we are alone.
+/// Maximum number of last known live peers. They serve as additional seeds when the local node is
+/// alone.
 inline constexpr std::size_t kMaxLastKnown = 16;
-/// Nodes of this computer's that ended unheard, remembered from one start to the next.
+/// Maximum number of unacknowledged leaves that are stored across restarts.
 inline constexpr std::size_t kMaxUnackedLeaves = 64;
-/// Members on one computer: among more than that there are others for certain.
+/// Assumed maximum number of nodes on one host. A larger group must include remote nodes.
 inline constexpr std::size_t kMaxColocatedNodes = 8;
-/// A node that has moved comes back under its old address for so long at most before it leaves.
+/// After an address change, the maximum time that the local node rejoins under its old address
+/// before it leaves.
 inline constexpr base::Duration kReviveTimeout = std::chrono::seconds(10);
-/// Seeds that are examined when none answers; more tell nothing new about a cluster.
+/// Maximum number of seeds that are diagnosed when none responds. More would add no information.
 inline constexpr std::size_t kMaxSeedsChecked = 8;
-/// Datagrams that the engine thread has left alone for so long are taken by its stand-in.
+/// The fallback ping responder takes over UDP packets that the engine thread has not read for this
+/// long.
 inline constexpr std::chrono::milliseconds kEngineStallThreshold{50};
-/// Nothing that follows from a table of so many members keeps the engine thread for that long.
+/// Up to this cluster size, processing a member list never stalls the engine thread for
+/// kEngineStallThreshold.
 inline constexpr std::size_t kSmallCluster = 256;
-/// An engine thread that takes nothing for longer hangs, and nobody answers for it any more.
+/// An engine thread that stalls for longer is considered hung, and the fallback responder stops
+/// answering for it.
 inline constexpr base::Duration kMaxFallbackTime = std::chrono::seconds(30);
-/// Datagrams that wait for the engine thread behind its stand-in; those beyond are lost.
+/// Maximum bytes of UDP packets that the fallback responder queues for the engine thread. Further
+/// packets are dropped.
 inline constexpr std::size_t kMaxFallbackBytes = 4u << 20;
-/// A polite exit takes no longer than this, whatever the others do. Nothing on the engine thread
-/// blocks: names are looked up on threads that nobody waits for.
+/// Maximum duration of a graceful shutdown, regardless of the peers. The engine thread never
+/// blocks, because DNS lookups run on detached threads.
 inline constexpr base::Duration kExitTimeout = std::chrono::seconds(6);
-/// After leaving, streams get this long to hand over their last bytes.
+/// Time allowed after a leave for TCP connections to flush their remaining data.
 inline constexpr base::Duration kExitDrain = std::chrono::seconds(2);
 inline constexpr base::Duration kExitPoll = std::chrono::milliseconds(10);
 
-/// The engine thread of a lab looks at its commands at least this often.
+/// Time slice of a lab run. The engine thread handles commands between slices.
 inline constexpr base::Duration kLabSlice = std::chrono::milliseconds(8);
-/// What runs beside the lab's own run gets so much of the engine thread after each slice of that.
+/// Time slice that a background run gets after each slice of the main run.
 inline constexpr base::Duration kBackgroundSlice = std::chrono::milliseconds(4);
-/// Events of it between two looks at the clock: each may mean opening several datagrams.
+/// Number of background run events between clock checks. Each event may decode several packets.
 inline constexpr std::uint64_t kBackgroundBudget = 16;
-/// Between two pictures of it.
+/// Minimum interval between snapshots of a background run.
 inline constexpr base::Duration kBackgroundInterval = std::chrono::milliseconds(100);
-/// Events between two looks at the clock.
+/// Number of main run events between clock checks.
 inline constexpr std::uint64_t kLabBudget = 64;
-/// Between two pictures of a lab, and between two that nobody asked for while a place is sought.
+/// Minimum interval between lab frames, including progress frames during a seek.
 inline constexpr base::Duration kFrameInterval = std::chrono::milliseconds(16);
-/// A picture is not made again before so many times the time that it took.
+/// The next frame is delayed by at least this multiple of the last frame's build time.
 inline constexpr int kFrameDelayFactor = 4;
-/// Steps of one command.
+/// Maximum number of steps in one step command.
 inline constexpr std::uint32_t kMaxSteps = 1'000'000;
-/// Messages in the air and beliefs that one picture shows.
+/// Maximum numbers of in-flight messages and reported states in one frame.
 inline constexpr std::size_t kMaxFrameMessages = 20'000;
 inline constexpr std::size_t kMaxFrameStates = 200'000;
-/// Nodes of a lab that go on contradicting each other for longer have not only news on its way.
+/// Lab nodes that disagree for longer than this are inconsistent, not just waiting for gossip.
 inline constexpr base::Duration kLabPropagationTime = std::chrono::seconds(5);
-/// Explained steps that a picture shows.
+/// Maximum number of explained steps in one frame.
 inline constexpr std::size_t kMaxFrameSteps = 100;
 inline constexpr std::size_t kMaxMessageParts = 256;
 inline constexpr std::size_t kMaxFrameProblems = 100;
-/// Nodes of one lab.
+/// Maximum number of nodes in a lab.
 inline constexpr std::size_t kMaxLabNodes = 10'000;
 
-/// Nodes of one live lab: all of them on one thread, each with sockets of its own.
+/// Maximum number of nodes in a live lab. They share one thread, and each has its own sockets.
 inline constexpr std::size_t kMaxLiveNodes = 60;
 inline constexpr std::size_t kDefaultLiveNodes = 10;
-/// Where the nodes of a live lab listen on loopback: the first free ports from here on, out of the
-/// way of memberlist's own and of those that kernels give away. In a network they begin with
-/// memberlist's own, which others take where no port is given.
+/// First port that a live lab tries on loopback, chosen to avoid memberlist's default port and the
+/// ephemeral range. On a network the lab starts at memberlist's default port, which joining nodes
+/// assume when none is given.
 inline constexpr std::uint16_t kLivePort = 17946;
 inline constexpr int kLivePortTries = 2000;
-/// Programs from outside that a live lab draws.
+/// Maximum number of external nodes that a live lab displays.
 inline constexpr std::size_t kMaxExternalNodes = 200;
-/// Their tables are read this often. Whoever has not answered for so long is asked no more often
-/// than that, and its last table no longer counts.
+/// Poll interval for external nodes. After kExternalTimeout without a response, a node's last
+/// member list is discarded and the node is polled at that slower interval.
 inline constexpr base::Duration kExternalPollInterval = std::chrono::seconds(2);
 inline constexpr base::Duration kExternalTimeout = std::chrono::seconds(10);
-/// Whether they reach each other is asked again when another one has come, or after this.
+/// Interval between connectivity measurements among external nodes. A new node also triggers one.
 inline constexpr base::Duration kExternalMeasureInterval = std::chrono::minutes(1);
-/// So long a message is drawn in a live lab when it takes less.
+/// Minimum time for which a live lab displays a message in flight.
 inline constexpr base::Duration kMinDisplayTime = std::chrono::milliseconds(150);
 inline constexpr std::size_t kMaxLiveMessages = 4096;
 

@@ -14,114 +14,119 @@
 
 namespace swimscope::session {
 
-/// A running source of reports that takes commands. Its engine thread is its own; every method may
-/// be called from any one thread and none blocks, the destructor aside.
+/// A source of events that accepts commands and runs its own engine thread. Its methods may be
+/// called from any single thread. Only the destructor blocks.
 class Session {
 public:
     virtual ~Session() = default;
 
-    /// Returns the command's id at once; the outcome is a report with that id.
+    /// Submits a command and returns its ID immediately. The result arrives as an event with that
+    /// ID.
     virtual swim::CommandId submit(SessionCommand command) = 0;
-    /// Swaps what has been reported since the last call into `batch`; false when nothing has.
+    /// Moves the events reported since the last call into `batch`. Returns false if there are none.
     virtual bool take(events::EventBatch& batch) = 0;
 };
 
-/// What a live session with a real cluster needs to know: one value from the dialog, the profile or
-/// the command line to the engine.
+/// Settings of a live session with a real cluster, from the connection dialog, a profile or the
+/// command line.
 struct LiveSettings {
-    /// How it begins; SetModeCommand changes it while the session runs.
+    /// Initial access mode. SetModeCommand changes it at run time.
     AccessMode mode = AccessMode::ObserveTcp;
-    /// "HOST[:PORT]" or "NAME/HOST[:PORT]" of any members.
+    /// Addresses of any cluster members, as "HOST[:PORT]" or "NAME/HOST[:PORT]".
     std::vector<std::string> seeds;
-    /// "IP:PORT", "IP" or ":PORT". A member listens there, by default on 0.0.0.0:7946; who only
-    /// reads binds it too, by default on every address and a port that the kernel chooses. Port 0
-    /// lets the kernel choose. Of several between blanks or commas, those without a port take that
-    /// of the first.
+    /// Bind address: "IP:PORT", "IP" or ":PORT". The default is 0.0.0.0:7946 for the local node,
+    /// and all interfaces with an ephemeral port when observing. Port 0 selects an ephemeral port.
+    /// Separate several addresses with spaces or commas; those without a port use the port of the
+    /// first.
     std::string bind;
-    /// "IP:PORT" or "IP" where others reach us; empty is found out.
+    /// Advertise address, as "IP:PORT" or "IP". If empty, it is selected automatically.
     std::string advertise;
     /// Raw gossip keys, primary first.
     std::vector<base::Bytes> keys;
     std::string label;
-    /// A proxy has already taken the label off what comes in (protocol.md 3.5).
+    /// Set this if a proxy strips the label from incoming traffic (protocol.md 3.5).
     bool skipInboundLabelCheck = false;
-    /// memberlist protocol that we speak, 1 to 5.
+    /// memberlist protocol version, 1 to 5.
     std::uint8_t protocolVersion = 2;
-    /// How the applications' bytes are read: "auto", "plain", "serf" (also Consul and Nomad) or
-    /// "alertmanager". A member speaks plain or serf; with "auto" what the first answer shows.
+    /// Application protocol: "auto", "plain", "serf" (also Consul and Nomad) or "alertmanager". The
+    /// local node supports plain and serf. With "auto" it uses the protocol detected in the first
+    /// response.
     std::string app = "auto";
-    /// File that names the DNS server for seeds; empty is the system's.
+    /// Resolver configuration file for seed host names. If empty, the system's file is used.
     std::string dnsConfig;
-    /// Where the names, addresses and last verdicts of the cluster's members are kept from one
-    /// start to the next; no keys and no payloads. Made when it is missing; empty: nowhere.
+    /// File that stores the members' names, addresses and last verdicts across restarts. It never
+    /// contains keys or payloads and is created if missing. Empty disables it.
     std::string stateFile;
-    /// The folder that keeps which nodes of this computer's ended while nobody could hear their
-    /// goodbye, for every cluster and program. Made when that happens; empty: nowhere.
+    /// Directory that stores unacknowledged leaves for all clusters and both programs. It is
+    /// created on first use. Empty disables it.
     std::string unackedLeaveDir;
 
-    /// Between two rounds in which everybody's table is read; 0 takes one round.
+    /// Interval between poll rounds. Zero runs a single round.
     base::Duration pollInterval = std::chrono::seconds(5);
-    /// Tells our node's figures each second while they change; off: only to who asks.
+    /// Reports the local node's metrics every second while they change. If false, they are reported
+    /// only on request.
     bool emitMetrics = true;
-    /// A member reads a quiet cluster less often, while nothing is wrong or undecided: its own node
-    /// hears what happens. Its answered probes and its push/pulls are then told together, at most
-    /// five seconds late and before anything else.
+    /// In Join mode, polls a healthy and unchanged cluster less often, because the local node
+    /// receives changes through gossip. Successful probes and push/pulls are then reported in
+    /// batches, at most five seconds late and before any other event.
     bool idleBackoff = false;
-    /// Begin with a round of peeks (and taps) by itself; off: only commands.
+    /// Starts polling (and gossip sampling) automatically. If false, the session only executes
+    /// commands.
     bool autoStart = true;
-    /// Asks everybody whom tables name, however many live outside of the seeds' networks; a member
-    /// does in any case.
+    /// Polls all listed members, with no limit on hosts outside the seeds' networks. The local node
+    /// contacts all members regardless.
     bool allowAnySubnet = false;
-    /// Measures the links by itself while members doubt each other.
+    /// Measures connectivity automatically while members suspect each other.
     bool autoMeasure = false;
-    /// Asks agents of Serf where those are whom their lists alone remember, as LocateFailedCommand
-    /// does.
+    /// Queries Serf agents for the addresses of failed members, like LocateFailedCommand.
     bool lookUpFailed = false;
-    /// The last word on the watcher's limits.
+    /// Optional callback that overrides the poller's options.
     std::function<void(poller::PollerOptions&)> tunePoller;
 
-    // What follows is for a member.
+    // The remaining settings apply to the local node in Join mode.
 
     /// Name of the local node (default: "swimscope-HOST").
     std::string name;
     /// Joins even if a Serf cluster lists `name` for a failed or left agent.
     bool allowNameReuse = false;
-    /// The seeds may be of several clusters, and joining makes one of them.
+    /// Allows the join even if the seeds belong to different clusters, which merges them.
     bool allowMerge = false;
     swim::Timing timing = swim::Timing::Lan;
-    /// With keys: refuse plaintext; encrypt what we send. Both off is the first step to switch
-    /// encryption on in a running cluster.
+    /// With keys set, these reject unencrypted incoming messages and encrypt outgoing ones.
+    /// Disabling both is the first step in enabling encryption in a running cluster.
     bool verifyIncoming = true;
     bool verifyOutgoing = true;
     apps::Tags tags;
     /// Sent unchanged, even if empty, and without the `swimscope` tag. At most 512 bytes.
     std::optional<base::Bytes> meta;
-    /// Tags may make us a server of somebody's product: its agents then take us for one of theirs.
+    /// Allows tags that make Consul or Nomad agents treat the local node as one of their servers.
     bool allowServerTags = false;
-    /// Blocks of addresses that may enter, "10.0.0.0/8"; none is everybody.
+    /// CIDR blocks from which members are accepted, such as "10.0.0.0/8". Empty allows all.
     std::vector<std::string> allow;
-    /// Bytes of one datagram that we try to stay within, 256 to 65507.
+    /// Target maximum size of a UDP packet in bytes, 256 to 65507.
     std::size_t udpBufferSize = 1400;
     bool compression = true;
-    /// A dead node's name may be taken over from another address after this; 0 is never.
+    /// Time after which a node at another address may take over a dead node's name. Zero means
+    /// never.
     base::Duration deadNodeReclaimTime{};
-    /// Send nothing to an address without a node's name: seeds are then NAME/HOST:PORT.
+    /// Requires a node name for every destination. Seeds must then be given as NAME/HOST:PORT.
     bool requireNodeNames = false;
-    /// Ask by stream whether a node lives when it does not answer by datagram.
+    /// Falls back to a TCP ping when a UDP probe gets no ack.
     bool tcpPings = true;
-    /// Names of nodes that are not asked by stream.
+    /// Names of nodes for which the TCP ping fallback is disabled.
     std::vector<std::string> noTcpPingsTo;
-    /// The last word on every option of our node, after the settings above and the timing.
+    /// Optional callback that overrides the local node's options after the timing preset and the
+    /// settings above are applied.
     std::function<void(swim::Options&)> tuneNode;
-    /// More than 0: that many real nodes on loopback inside this process, joined as one more.
+    /// If nonzero, starts this many demo nodes on loopback inside this process and uses them as the
+    /// cluster.
     std::size_t demoNodes = 0;
 };
 
-/// Starts a session with a real cluster on its own engine thread: a watcher always, and a node
-/// beside it while the contact level is Join. An error is one sentence: a port in use, a bad key, a
-/// bad address. An unreachable seed is no error: it is asked again, with notices, while the session
-/// runs. `onWake` is called on the engine thread, at most once per taken batch, and only
-/// wakes a loop. The destructor leaves politely when we have joined (at most about 6 s).
+/// Starts a session with a real cluster on its own engine thread. Fails on invalid settings or a
+/// port in use. An unreachable seed is not an error; it is retried and reported through notices.
+/// `onWake` is called on the engine thread, at most once per taken batch, and must only wake the
+/// caller's loop. In Join mode the destructor leaves gracefully, which takes at most about 6 s.
 base::Result<std::unique_ptr<Session>> startLive(LiveSettings settings,
                                                  std::function<void()> onWake);
 

@@ -36,7 +36,7 @@ base::Status checkSecrets(const LiveSettings& settings) {
 
 constexpr std::array<std::string_view, 4> kApps{"auto", "plain", "serf", "alertmanager"};
 
-/// Agents of these products take whoever has such a role for one of their own servers.
+/// Consul and Nomad agents treat a node with one of these roles as a server.
 constexpr std::array<std::string_view, 2> kServerRoles{"consul", "nomad"};
 
 base::Status checkMetadata(const LiveSettings& settings) {
@@ -107,7 +107,7 @@ base::Status checkOptions(const LiveSettings& settings) {
     if (!options) {
         return base::Error{options.error()};
     }
-    // The address is chosen when the sockets are bound; until then any allowed one stands for it.
+    // The address is selected when the sockets are bound, so validate with a placeholder.
     options->allowed = {};
     options->advertise = {base::IpAddress::v4(127, 0, 0, 1), kDefaultPort};
     return options->validate();
@@ -115,11 +115,11 @@ base::Status checkOptions(const LiveSettings& settings) {
 
 base::Status checkAddresses(SessionConfig& config) {
     const LiveSettings& settings = config.settings;
-    // In a cluster of IPv6 we listen on it, too.
+    // Listen on IPv6 if the cluster uses it.
     const bool isIpv6 = config.clusterIp && !config.clusterIp->isV4();
     const base::IpAddress anyAddress =
         isIpv6 ? *base::IpAddress::parse("::") : base::IpAddress::v4(0, 0, 0, 0);
-    // A demo is at home on this computer, and must not fight with an agent for the usual port.
+    // A demo runs on loopback and must not compete with a local agent for the default port.
     const base::Endpoint defaultBind = settings.demoNodes > 0
                                            ? base::Endpoint{base::IpAddress::v4(127, 0, 0, 1), 0}
                                            : base::Endpoint{anyAddress, kDefaultPort};
@@ -134,10 +134,11 @@ base::Status checkAddresses(SessionConfig& config) {
         config.listen.push_back(*bind);
         next = {{}, config.listen.front().port};
     }
-    // A watcher beside a member has a port of its own, and comes from the same address: whoever
-    // lets the one in lets the other in.
+    // The poller uses its own port but the local node's IP address, so that the same access rules
+    // apply to both.
     config.bind = {config.listen.front().ip, 0};
-    // Nobody has to reach whoever only reads: the port is kept for the day on which it joins.
+    // Only Observe mode needs a reachable poller port. Otherwise the configured port is reserved
+    // for the local node.
     if (settings.mode == AccessMode::Observe) {
         const std::string first = base::splitAddresses({&settings.bind, 1}).front();
         config.bind = *base::parseIpPort(first, {base::IpAddress::v4(0, 0, 0, 0), 0});

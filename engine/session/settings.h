@@ -15,21 +15,21 @@ namespace swimscope::session {
 
 inline constexpr std::uint16_t kDefaultPort = 7946;
 
-/// What a person typed, read and found usable; our name is filled in.
+/// LiveSettings after parsing and validation, with the default node name filled in.
 struct SessionConfig {
     LiveSettings settings;
     /// True if Swimscope chose the node name, false if the user did.
     bool hasDefaultName = false;
-    /// Where the watcher listens.
+    /// Bind address of the poller.
     base::Endpoint bind;
-    /// Where our node listens as a member; the first one is its address.
+    /// Listen addresses of the local node. The first one is its primary address.
     std::vector<base::Endpoint> listen;
-    /// Port 0 means the bound port.
+    /// Advertise address, if configured. Port 0 means the bound port.
     std::optional<base::Endpoint> advertise;
-    /// The seeds that are written as addresses, and the others.
+    /// Seeds given as IP addresses, with their original text, and seeds given as host names.
     std::vector<std::pair<base::Endpoint, std::string>> seedAddresses;
     std::vector<std::string> seedNames;
-    /// The first of those addresses: the side of us that faces the cluster.
+    /// IP address of the first seed, used to select the interface that faces the cluster.
     std::optional<base::IpAddress> clusterIp;
 };
 
@@ -37,31 +37,34 @@ struct SessionConfig {
 /// available to an agent on this host.
 std::string defaultNodeName();
 
-/// Checks everything that can be checked without touching the network. An error is one sentence.
+/// Validates the settings as far as possible without network access.
 base::Result<SessionConfig> checkSettings(LiveSettings settings);
 
-/// A ring with these raw keys, the first as primary, and a label. Each node needs its own.
+/// Creates security settings from raw keys, primary key first, and a label. Each node needs its own
+/// instance.
 base::Result<wire::Security> makeSecurity(const std::vector<base::Bytes>& keys,
                                           const std::string& label);
-/// The same with everything that the settings say about it.
+/// Creates security settings from the keys, label, verification flags and protocol version in
+/// `settings`.
 base::Result<wire::Security> makeSecurity(const LiveSettings& settings);
 
-/// The options of our node, all but its addresses.
+/// Returns the local node's options, except its addresses.
 base::Result<swim::Options> makeOptions(const LiveSettings& settings);
 
-/// The six versions that our node announces when it joins, which a cluster takes in or does not;
-/// empty where it speaks what the cluster speaks.
+/// Returns the six protocol versions that the local node announces, which a cluster may reject.
+/// Empty if the application is "auto".
 base::Bytes announcedVersions(const LiveSettings& settings);
 
-/// Why these tags are refused: they would make us a server of somebody's product.
+/// Returns an error message if the tags would make the local node appear as a Consul or Nomad
+/// server and that is not allowed.
 std::optional<base::Phrase> checkServerTags(const LiveSettings& settings, const apps::Tags& tags);
 
 /// Returns a warning if Consul would register the local node in its catalog (protocol.md
 /// 8.6). Depends only on the settings, so that it can be shown before any connection is made.
 std::optional<base::Phrase> catalogWarning(const LiveSettings& settings);
 
-/// What a member speaks: "plain" or "serf". `recognised` is what the cluster was read to speak, ""
-/// while that is not known.
+/// Returns the local node's application protocol, "plain" or "serf". `detected` is the cluster's
+/// protocol, or empty if unknown.
 std::string effectiveApp(const LiveSettings& settings, const std::string& detected = {});
 
 }  // namespace swimscope::session

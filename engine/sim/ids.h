@@ -7,13 +7,13 @@
 
 namespace swimscope::sim {
 
-/// A host of a simulated cluster, counted from 1 in the order in which hosts were added; what its
-/// node says is reported under the same number.
+/// ID of a simulated host, assigned from 1 in the order in which hosts are added. It is also the
+/// observer ID of the host's events.
 using HostId = events::ObserverId;
 
 inline constexpr HostId kNoHost = 0;
 
-/// From here on ids are no hosts of the cluster but outside machines (see Cluster::attach).
+/// IDs from this value on identify attached machines instead of hosts (see Cluster::attach).
 inline constexpr HostId kFirstAttachedId = HostId{1} << 30;
 inline bool isAttached(HostId id) {
     return id >= kFirstAttachedId;
@@ -22,7 +22,7 @@ inline std::size_t attachedIndex(HostId id) {
     return id - kFirstAttachedId;
 }
 
-/// Host 3 is "n-0003".
+/// Returns the zero-based index of a host. Host 3 ("n-0003") has index 2.
 inline std::size_t indexOf(HostId host) {
     return host - 1;
 }

@@ -5,56 +5,60 @@
 
 #include "engine/base/time.h"
 
-/// Every limit of a simulation.
+/// Limits and timing constants of the simulator.
 namespace swimscope::sim {
 
-/// Hosts of one cluster.
+/// Maximum number of hosts in a cluster.
 inline constexpr std::size_t kMaxHosts = 200'000;
-/// Bytes of datagrams that wait at a host which does not read; more are dropped, as by a kernel.
+/// Size of a host's UDP receive buffer in bytes. Packets that do not fit are dropped.
 inline constexpr std::size_t kSocketBuffer = 4u << 20;
-/// First wait before a stream sends a lost piece again; doubled every time.
+/// Initial TCP retransmission timeout. It doubles with each retry.
 inline constexpr base::Duration kFirstRetry = std::chrono::milliseconds(200);
-/// Tries of one piece before the system gives a connection up (about 100 s).
+/// Number of retransmissions of a segment before the connection times out (about 100 s).
 inline constexpr std::uint32_t kMaxTries = 9;
-/// First wait before a connection is dialled again; doubled every time.
+/// Initial delay before a connection attempt is retried. It doubles with each retry.
 inline constexpr base::Duration kFirstRedial = std::chrono::seconds(1);
-/// Wait before a host that found nobody to join asks again.
+/// Delay before a host retries a failed join.
 inline constexpr base::Duration kJoinRetry = std::chrono::seconds(1);
-/// Size and lines of a script.
+/// Maximum size and line count of a script.
 inline constexpr std::size_t kMaxScriptBytes = 1u << 20;
 inline constexpr std::size_t kMaxScriptLines = 20'000;
 
-/// Interventions and branches of one lab, and marks on its time line; what is beyond is not kept.
+/// Maximum number of actions, branches and timeline marks in a lab. Further ones are not stored.
 inline constexpr std::size_t kMaxLabActions = 10'000;
 inline constexpr std::size_t kMaxBranches = 500;
 inline constexpr std::size_t kMaxMarks = 20'000;
-/// Of those sent and of those lost, kept to be shown.
+/// Number of recently sent messages, and of recently lost ones, stored for display.
 inline constexpr std::size_t kMaxRecentMessages = 400;
-/// Beliefs other than alive that a run keeps in mind; beyond them only reports tell.
+/// Maximum number of non-alive reported states tracked in a run. Further ones appear only in
+/// events.
 inline constexpr std::size_t kMaxTrackedStates = 2'000'000;
-/// Points of a run's curve, and kills whose finding out it keeps in mind.
+/// Maximum number of points in a run's curve, and of kills whose detection is tracked.
 inline constexpr std::size_t kMaxCurvePoints = 600;
 inline constexpr std::size_t kMaxTrackedKills = 200;
-/// Between two points at first; doubled when there are too many.
+/// Initial interval between curve points. It doubles when there are too many points.
 inline constexpr base::Duration kCurveInterval = std::chrono::milliseconds(100);
-/// Steps of an update's curve that are shown.
+/// Maximum number of samples shown in an update's dissemination curve.
 inline constexpr std::size_t kMaxCoverageSamples = 600;
-/// An update is followed for so many gossip intervals more than its retransmissions take, but
-/// within these limits.
+/// An update is tracked for this many gossip intervals beyond its retransmissions, clamped to the
+/// limits below.
 inline constexpr std::uint32_t kExtraTrackedIntervals = 20;
 inline constexpr base::Duration kMinTrackingTime = std::chrono::seconds(5);
 inline constexpr base::Duration kMaxTrackingTime = std::chrono::seconds(60);
-/// Between two looks at who runs and knows an update, beside those that events cause.
+/// Interval for sampling which running nodes have an update, in addition to samples triggered by
+/// events.
 inline constexpr base::Duration kCoverageInterval = std::chrono::milliseconds(20);
-/// Messages of a trace: half of them about its subject; and changes of belief or truth.
+/// Maximum number of messages in a trace (half are reserved for its subject), and of reported or
+/// actual state changes.
 inline constexpr std::size_t kMaxTraceMessages = 20'000;
 inline constexpr std::size_t kMaxTraceChanges = 200'000;
-/// So long before its window a trace is begun, for what is on its way by then.
+/// Recording starts this long before a trace's window, to capture messages already in flight.
 inline constexpr base::Duration kTraceLead = std::chrono::milliseconds(500);
-/// Decisions that are kept for explaining them, about: of all nodes, and of one at most.
+/// Approximate number of decisions stored for explanations across all nodes, and the maximum per
+/// node.
 inline constexpr std::size_t kMaxDecisions = 20'000;
 inline constexpr std::size_t kMaxDecisionsPerNode = 100;
-/// A saved run.
+/// Maximum size of a saved run.
 inline constexpr std::size_t kMaxRunBytes = 4u << 20;
 
 }  // namespace swimscope::sim

@@ -10,67 +10,69 @@
 #include "engine/base/bytes.h"
 #include "engine/base/time.h"
 
-/// What an application asks of a node. Each is answered by Outcome events with its id.
+/// Commands that an application submits to a node. Each produces CommandResult events with the
+/// command's ID.
 namespace swimscope::swim {
 
-/// Push/pull with each seed in turn; `[name/]host[:port]`. Succeeds when at least one answered.
+/// Joins by doing a push/pull with each seed (`[name/]host[:port]`) in turn. Succeeds if at least
+/// one seed responds.
 struct Join {
     std::vector<std::string> seeds;
 };
-/// Leaves: the others will see us as left. Done when the broadcast is spent, or at the timeout;
-/// 0 is none.
+/// Leaves the cluster gracefully. Completes when the broadcast reaches its retransmit limit or
+/// `timeout` expires. A zero timeout waits indefinitely.
 struct Leave {
     base::Duration timeout = std::chrono::seconds(5);
-    /// A push/pull with so many others tells it as well, for where no datagram arrives.
+    /// Number of peers that are also notified by push/pull, in case UDP is blocked.
     std::size_t pushPulls = 0;
-    /// Who hears it before all others, also where we do not list them.
+    /// If not empty, the leave is sent to these addresses, even if they are not in the member list.
     std::vector<base::Endpoint> priorityPeers{};
     /// Completes at once and sends nothing. For a node that the cluster has not accepted.
     bool silent = false;
 };
-/// A datagram to a listed member, by name. "Sent" is all that can be known.
+/// Sends a UDP user message to a member by name. Delivery is not confirmed.
 struct SendBestEffort {
     std::string node;
     base::Bytes bytes;
 };
-/// A datagram to an address, listed or not.
+/// Sends a UDP user message to an address, which does not have to belong to a member.
 struct SendToAddress {
     base::Endpoint to;
     base::Bytes bytes;
-    /// Who is there; only needed when Options::requireNodeNames is set.
+    /// Name of the recipient. Required only if Options::requireNodeNames is set.
     std::string node = {};
 };
-/// A stream to a listed member, by name.
+/// Sends a user message to a member over TCP.
 struct SendReliable {
     std::string node;
     base::Bytes bytes;
-    /// Where to send it; nothing is where the member of that name is reached.
+    /// Destination address. Defaults to the member's advertised address.
     std::optional<base::Endpoint> to = std::nullopt;
 };
-/// Gossiped: sent to as many members as the retransmit limit allows, which are few of many. Whether
-/// the others hear of it is up to those: memberlist passes no user message on, its applications
-/// may. Outcomes: queued (progress), then how many it was sent to (progress, at most one per
-/// transmission, and final).
+/// Gossips a user message until the retransmit limit is reached, which covers only a few members of
+/// a large cluster. memberlist does not relay user messages, but applications may. Emits a progress
+/// result when the message is queued, at most one per transmission, and a final result with the
+/// number of recipients.
 struct Broadcast {
     enum class RelayedBy : std::uint8_t { None, Swimscope, All };
     base::Bytes bytes;
     RelayedBy relayedBy = RelayedBy::None;
 };
-/// One application ping by UDP; does not touch health (protocol.md 5.3).
+/// Sends one UDP ping. Does not affect the health score (protocol.md 5.3).
 struct SendPing {
     std::string node;
-    /// Where to send it; nothing is where the member of that name is reached.
+    /// Destination address. Defaults to the member's advertised address.
     std::optional<base::Endpoint> to = std::nullopt;
 };
-/// Asks the delegate for the metadata again and announces it with a new incarnation.
+/// Reloads the metadata from the delegate and announces it with a new incarnation.
 struct UpdateNode {
     base::Duration timeout = std::chrono::seconds(5);
-    /// As in Leave.
+    /// See Leave::pushPulls.
     std::size_t pushPulls = 0;
 };
-// Keys are added to, chosen in and removed from the ring of a running node. A first key switches
-// encryption on, so it is only taken when that cuts nobody off: when nobody else is alive, or while
-// SetVerify has switched both directions off (protocol.md 3.4).
+// Keyring operations on a running node. Adding the first key enables encryption, so it is allowed
+// only if that cannot isolate the node: no peer is alive, or SetVerify has disabled both directions
+// (protocol.md 3.4).
 struct KeyAdd {
     base::Bytes key;
 };
@@ -80,8 +82,8 @@ struct KeyUse {
 struct KeyRemove {
     base::Bytes key;
 };
-/// GossipVerifyIncoming and GossipVerifyOutgoing: whether plaintext is refused, and whether what we
-/// send is encrypted, once there are keys. What is left out stays as it is.
+/// Sets GossipVerifyIncoming (reject plaintext) and GossipVerifyOutgoing (encrypt outgoing
+/// traffic). Both apply only if keys are installed. Unset fields are left unchanged.
 struct SetVerify {
     std::optional<bool> incoming = std::nullopt;
     std::optional<bool> outgoing = std::nullopt;

@@ -42,7 +42,7 @@ void CommandHandler::perform(CommandId id, const Leave& command) {
             id, true, base::phrase("no leave was sent: the cluster does not list this node"));
     }
     if (const auto& holder = m_components.updater.nameHolder()) {
-        // They would take it for a word about the other one.
+        // Send nothing, because peers would apply the leave to the other node with this name.
         return m_core.emitResult(
             id, true,
             base::phrase("left without a word: our name belongs to {0}", holder->toString()));
@@ -188,7 +188,7 @@ void CommandHandler::perform(CommandId id, const Broadcast& command) {
                          command.bytes.size(), maxBroadcastSize()));
     }
     base::Bytes message = encodeUserMessage(command.bytes);
-    // Of what is passed on for others nobody wants to hear.
+    // Relayed broadcasts have no command ID and are not tracked.
     const BroadcastTickets::Ticket ticket =
         id == 0 ? 0
                 : m_components.tickets.issue(BroadcastTickets::Purpose::Broadcast, id,

@@ -14,10 +14,11 @@
 
 namespace swimscope::swim {
 
-/// What a node does when it is asked to. Whatever cannot be done is refused with its reason.
+/// Executes the commands submitted to a node. A command that cannot be executed fails with a
+/// reason.
 class CommandHandler {
 public:
-    /// The parts that do it.
+    /// The node components that commands are delegated to.
     struct Components {
         BroadcastTickets& tickets;
         Gossip& gossip;
@@ -51,7 +52,7 @@ private:
                           base::BytesView bytes, bool crc);
     std::size_t maxBroadcastSize() const;
     std::size_t maxReliableSize() const;
-    /// What surrounds a user message that travels alone as a datagram.
+    /// Returns the overhead in bytes of a user message sent in its own packet.
     std::size_t datagramOverhead() const;
 
     NodeCore& m_core;

@@ -7,7 +7,7 @@
 
 namespace swimscope::swim {
 
-/// How often something was done and how long it took, on the clock of the node's driver.
+/// Count and duration statistics of an operation, measured on the driver's clock.
 struct Timings {
     std::uint64_t count = 0;
     base::Duration total{};
@@ -23,8 +23,8 @@ struct Timings {
     bool operator==(const Timings&) const = default;
 };
 
-/// What a node has done and seen since its start. Only ever grows, what is said to be of now aside.
-/// memberlist's names of the same figures stand in engine/parity.md.
+/// Metrics of a node. Counters are cumulative since the start unless marked as gauges.
+/// engine/parity.md lists the corresponding memberlist metric names.
 struct Counters {
     std::uint64_t packetsIn = 0;
     std::uint64_t packetsOut = 0;
@@ -34,36 +34,38 @@ struct Counters {
     std::uint64_t streamsOut = 0;
     std::uint64_t streamBytesIn = 0;
     std::uint64_t streamBytesOut = 0;
-    /// Messages handled, by type byte.
+    /// Messages handled, indexed by type byte.
     std::array<std::uint64_t, 16> messages{};
-    /// Alive, suspect and dead messages that told us nothing new.
+    /// Alive, suspect and dead messages that were ignored as stale or duplicate.
     std::uint64_t duplicates = 0;
-    /// Datagrams or messages dropped, by wire::PacketFault.
+    /// Dropped packets or messages, indexed by wire::PacketFault.
     std::array<std::uint64_t, 16> packetFaults{};
     std::uint64_t streamFaults = 0;
     std::uint64_t rejected = 0;
-    /// Whoever was at our address before is pinged there until the others have given it up.
+    /// Pings for a different node name, typically for a node that previously used this address.
     std::uint64_t misdirectedPings = 0;
     std::uint64_t probes = 0;
     std::uint64_t probesFailed = 0;
     std::uint64_t refutations = 0;
-    /// Claims that changed a row or confirmed a suspicion, whatever carried them.
+    /// Updates that changed a row or confirmed a suspicion, received by any means.
     std::uint64_t aliveApplied = 0;
     std::uint64_t suspectApplied = 0;
     std::uint64_t deadApplied = 0;
-    /// Probes that waited longer because our health score was above 0.
+    /// Probes with an extended deadline because the health score was above 0.
     std::uint64_t probesDegraded = 0;
-    /// Suspicions that ended in death with fewer accusers than were hoped for.
+    /// Suspicions that expired with fewer confirmations than expected.
     std::uint64_t timeoutsDegraded = 0;
-    /// Push/pulls refused because too many were being served.
+    /// Inbound push/pulls rejected because too many were in progress.
     std::uint64_t pushPullsRefused = 0;
-    /// Gossip rounds that sent something. They take no time on the driver's clock.
+    /// Gossip rounds that sent at least one packet. They are not timed, because they take no time
+    /// on the driver's clock.
     std::uint64_t gossipRounds = 0;
-    /// From the ping to the answer or the deadline; from dialling to the end of the merge.
+    /// Probes are timed from the ping to the ack or deadline, and push/pulls from dialing to the
+    /// end of the merge.
     Timings probeTimes;
     Timings pushPullTimes;
-    /// Now, not since the start: queue, and bytes on the wire of the state that was last sent and
-    /// last received.
+    /// Gauges: broadcast queue length, wire size in bytes of the last state sent and received, and
+    /// health score.
     std::uint64_t queued = 0;
     std::uint64_t sizeLocal = 0;
     std::uint64_t sizeRemote = 0;

@@ -11,55 +11,57 @@
 
 namespace swimscope::swim {
 
-/// What a peer claims about a node, before we believe it.
+/// A node's state as reported by a peer, before it is accepted.
 struct PeerInfo {
     IdentityRef identity;
     std::uint32_t incarnation = 0;
     State state = State::Alive;
 };
 
-/// The questions a node asks its application and needs answered at once (protocol.md 7). Everything
-/// that only tells is an event. An application answers those that it has an answer to; by default
-/// nothing is said and everybody is welcome. Called on the thread that drives the node; must not
-/// call back.
+/// Synchronous callbacks from a node to its application (protocol.md 7). Notifications are
+/// delivered as events instead. The default implementations provide no data and accept all peers.
+/// Methods are called on the thread that drives the node and must not call back into the node.
 class Delegate {
 public:
     virtual ~Delegate() = default;
 
-    /// Our metadata, at most `limit` bytes (512); longer is cut off by the node with a rejection.
+    /// Returns the local node's metadata, at most `limit` (512) bytes. The node truncates longer
+    /// data and emits Rejected.
     virtual base::Bytes nodeMeta(std::size_t limit) {
         static_cast<void>(limit);
         return {};
     }
-    /// Application messages to piggyback: their lengths plus `overhead` each must fit `limit`.
+    /// Appends user messages to piggyback. Their total size, counting `overhead` bytes for each,
+    /// must not exceed `limit`.
     virtual void broadcasts(std::size_t overhead, std::size_t limit,
                             std::vector<base::Bytes>& out) {
         static_cast<void>(overhead);
         static_cast<void>(limit);
         static_cast<void>(out);
     }
-    /// True while broadcasts() might return something, so that gossip keeps its timer running.
+    /// Returns true while broadcasts() may produce messages, which keeps the gossip timer running.
     virtual bool hasBroadcasts() const { return false; }
-    /// What a push/pull tells a peer of the application's own state; `join` when one of the two
-    /// joins by it.
+    /// Returns the application state to send in a push/pull. `join` is true if the exchange is part
+    /// of a join.
     virtual base::Bytes localState(bool join) {
         static_cast<void>(join);
         return {};
     }
-    /// What a peer told of its state; borrowed for the call.
+    /// Merges the application state of a peer. `state` is valid only during the call.
     virtual void mergeRemoteState(base::BytesView state, bool join) {
         static_cast<void>(state);
         static_cast<void>(join);
     }
-    /// Carried by our acks; nothing is nil on the wire.
+    /// Returns the payload to attach to acks. Nullopt is encoded as nil.
     virtual std::optional<base::Bytes> ackPayload() { return std::nullopt; }
-    /// A reason vetoes a join merge; nothing of it is applied. Only asked when checksMerge() is
-    /// true.
+    /// Returns a reason to reject the entire merge of a join, or nullopt to accept it. Called only
+    /// if checksMerge() is true.
     virtual std::optional<std::string> vetoMerge(std::span<const PeerInfo> peers) {
         static_cast<void>(peers);
         return std::nullopt;
     }
-    /// A reason vetoes one alive claim. Only asked when checksAlive() is true.
+    /// Returns a reason to reject an alive message, or nullopt to accept it. Called only if
+    /// checksAlive() is true.
     virtual std::optional<std::string> vetoAlive(const PeerInfo& peer) {
         static_cast<void>(peer);
         return std::nullopt;

@@ -12,37 +12,38 @@
 #include "engine/base/time.h"
 #include "engine/swim/member.h"
 
-/// Everything a node only tells. Every state change of every row is told exactly once.
+/// Events emitted by a node. Every state change of every member is reported exactly once.
 namespace swimscope::swim {
 
-/// Given by whoever submits a command; 0 is nobody.
+/// Caller-chosen ID that links a command to its results. 0 means that no result is expected.
 using CommandId = std::uint64_t;
 
-/// New, or back from dead or left. Our own start included.
+/// A member joined, or rejoined after it died or left. Also emitted for the local node at startup.
 struct Joined {
     Member member;
 };
-/// In place of a Joined for each of those who join one after the other, when Options::bulkEvents
-/// asks for it: a table of thousands is then one event.
+/// Consecutive joins combined into one event. Replaces Joined for peers if Options::bulkEvents is
+/// set.
 struct JoinedBatch {
     std::vector<Member> members;
 };
-/// Alive became suspect. `from` is the accuser named in the message; for a suspect taken in by
-/// push/pull that is ourselves (protocol.md 6.4).
+/// An alive member became suspect. `from` is the suspecter named in the message, or the local node
+/// if a push/pull caused the suspicion (protocol.md 6.4).
 struct Suspected {
     Member member;
     std::string from;
-    /// When the suspicion would end in death without confirmation or refutation.
+    /// Time at which the member is declared dead, unless the suspicion is confirmed or refuted
+    /// first.
     base::Instant deadline{};
 };
-/// A further accuser shortened the timer of a suspicion.
+/// Another node confirmed a suspicion, which shortened its timeout.
 struct SuspicionConfirmed {
     Member member;
     std::string from;
     std::uint32_t confirmations = 0;
     base::Instant deadline{};
 };
-/// Suspect became alive.
+/// A suspect member refuted the suspicion and is alive again.
 struct Refuted {
     Member member;
 };
@@ -53,36 +54,37 @@ struct Died {
 struct Left {
     Member member;
 };
-/// Metadata changed; a change of versions or address alone makes no update (protocol.md 4.3).
+/// A member's metadata changed. Not emitted if only its versions or address changed (protocol.md
+/// 4.3).
 struct Updated {
     Member member;
     IdentityRef before;
 };
-/// Somebody claims the name of a living member from another address.
+/// A node at a different address announced the name of an existing member.
 struct Conflict {
     Member existing;
     base::Endpoint other;
 };
-/// A dead or left row was forgotten.
+/// A member that was dead or had left was removed from the table.
 struct Reaped {
     std::string name;
     base::Endpoint address{};
 };
-/// We were accused and answered with a higher incarnation.
+/// The local node refuted a report about itself with a higher incarnation.
 struct SelfRefuted {
     std::uint32_t incarnation = 0;
-    /// Empty when nobody accuses: a peer still held an old record of ours, which happens when we
-    /// come back under the same name.
+    /// Empty if the cause was a stale record instead of a suspicion, such as after a restart with
+    /// the same name.
     std::string suspectedBy;
 };
-/// Our own name is still held by another address in a peer's table, and we are no member until the
-/// peers forget it (protocol.md 4.4). No holder: they have.
+/// A peer lists the local node's name at another address, so this node is not a member until that
+/// entry is reaped (protocol.md 4.4). An empty `holder` means that the conflict has ended.
 struct NameTaken {
     base::Endpoint holder;
 };
 
 enum class Via : std::uint8_t { Packet, Stream };
-/// A user message as the wire carried it; its sender is known by address only.
+/// A user message was received. The protocol identifies the sender only by address.
 struct MessageReceived {
     base::Endpoint from;
     Via via = Via::Packet;
@@ -93,7 +95,7 @@ enum class ProbeKind : std::uint8_t { Direct, Indirect, Stream, Application };
 struct ProbeAnswered {
     std::string node;
     ProbeKind kind = ProbeKind::Direct;
-    /// Only direct and application pings measure one.
+    /// Round-trip time. Set only for direct and application pings.
     std::optional<base::Duration> rtt;
     base::Bytes payload;
 };
@@ -102,12 +104,12 @@ struct ProbeFailed {
     std::uint32_t nacksExpected = 0;
     std::uint32_t nacksReceived = 0;
 };
-/// Only the TCP ping was answered: UDP may be blocked.
+/// A node responded to the TCP fallback ping but not over UDP, which may be blocked.
 struct UdpBlocked {
     std::string node;
 };
 struct HealthChanged {
-    /// 0 is healthy, up to AwarenessMaxMultiplier - 1.
+    /// Ranges from 0 (healthy) to AwarenessMaxMultiplier - 1.
     std::uint32_t score = 0;
 };
 struct PushPullDone {
@@ -117,13 +119,14 @@ struct PushPullDone {
     std::size_t nodes = 0;
     std::size_t userStateBytes = 0;
 };
-/// A peer's bytes, or a whole exchange, that we did not accept, in one sentence.
+/// A message or exchange from a peer was rejected, with a one-sentence reason.
 struct Rejected {
     base::Endpoint from;
     base::LocalizedText reason;
 };
 
-/// How far a broadcast came by our own packets: of the other living members, who was sent it.
+/// Coverage of a broadcast: the number of live peers it was sent to directly, and the total number
+/// of live peers.
 struct BroadcastCoverage {
     std::size_t sentTo = 0;
     std::size_t peers = 0;
@@ -131,15 +134,15 @@ struct BroadcastCoverage {
     bool operator==(const BroadcastCoverage&) const = default;
 };
 
-/// Progress or end of a command; `final` is said exactly once per command id.
+/// Progress or result of a command. Exactly one event per command ID has `final` set.
 struct CommandResult {
     CommandId id = 0;
     bool final = true;
     bool ok = true;
-    /// One sentence for a person.
+    /// Human-readable description.
     base::LocalizedText text;
     std::optional<base::Duration> elapsed;
-    /// Of broadcasts only.
+    /// Set only for broadcasts.
     std::optional<BroadcastCoverage> coverage = std::nullopt;
 };
 

@@ -4,47 +4,50 @@
 
 #include "engine/base/time.h"
 
-/// Every limit that peers (or an overeager application) can run into on this floor.
+/// Resource limits that the swim layer enforces on peers and on the application.
 namespace swimscope::swim {
 
-/// Rows of the member table; a claim about a further name is rejected.
+/// Maximum number of members. Alive messages for further nodes are rejected.
 inline constexpr std::size_t kMaxMembers = 200'000;
-/// A peer's name for a node; a claim with a longer one is rejected. Ours have at most 255.
+/// Maximum length of a node name received from a peer. The local name is limited to 255 bytes.
 inline constexpr std::size_t kMaxNameBytes = 1024;
-/// A peer's metadata. memberlist allows itself 512 and checks nobody else's (protocol.md 4.3).
+/// Maximum size of a peer's metadata. memberlist limits its own to 512 bytes but does not check
+/// that of peers (protocol.md 4.3).
 inline constexpr std::size_t kMaxPeerMetaBytes = 4096;
-/// All rows as push/pull entries; a claim that would make more of them is rejected.
+/// Maximum size of the table when encoded as push/pull entries. Updates that would exceed it are
+/// rejected.
 inline constexpr std::size_t kMaxTableBytes = 128u << 20;
-/// Bytes of the broadcast queue; the most retold and oldest go first.
+/// Maximum total size of queued broadcasts. The most transmitted and oldest are evicted first.
 inline constexpr std::size_t kMaxQueuedBytes = 64u << 20;
-/// The sentence of a rejection; peers' words in it are cut.
+/// Maximum length of a rejection reason, which may quote text from a peer.
 inline constexpr std::size_t kMaxReasonBytes = 400;
-/// Entries of the broadcast queue; the most retold and oldest go first.
+/// Maximum number of queued broadcasts. The most transmitted and oldest are evicted first.
 inline constexpr std::size_t kMaxQueuedBroadcasts = 400'000;
-/// Streams that peers have open towards us; a further one is closed at once.
+/// Maximum number of inbound streams. Further streams are closed immediately.
 inline constexpr std::size_t kMaxInboundStreams = 512;
-/// Push/pulls that peers have us serve at once; a further one is closed without an answer. It is
-/// memberlist's number: its counter is raised first and refused at 128 (protocol.md 2.4).
+/// Maximum number of concurrent inbound push/pulls. Further ones are closed without a response.
+/// Matches memberlist, which increments its counter first and rejects at 128 (protocol.md 2.4).
 inline constexpr std::size_t kMaxServedPushPulls = 127;
-/// Where there are so many, one that has been silent for so long makes room.
+/// At the push/pull limit, an exchange that has been idle this long is evicted for a new one.
 inline constexpr base::Duration kPushPullStallTime = std::chrono::seconds(1);
-/// Bytes held for all unfinished inbound streams together; the one that passes it is closed.
+/// Maximum bytes buffered across all incomplete inbound streams. The stream that exceeds it is
+/// closed.
 inline constexpr std::size_t kMaxInboundBytes = 256u << 20;
-/// Indirect pings we are relaying at the same time; further requests are dropped.
+/// Maximum number of indirect pings relayed concurrently. Further requests are dropped.
 inline constexpr std::size_t kMaxRelays = 4096;
-/// Different accusers remembered by one suspicion; only `k` of them ever count.
+/// Maximum number of confirmations stored per suspicion. Only the first `k` affect the timeout.
 inline constexpr std::size_t kMaxConfirmations = 64;
-/// Seeds of one join command, and addresses tried for one seed name.
+/// Maximum number of seeds per join, and of addresses tried per seed.
 inline constexpr std::size_t kMaxSeeds = 1024;
 inline constexpr std::size_t kMaxAddressesPerSeed = 64;
-/// A longer timeout of a command is this one, which no instant overflows with.
+/// Command timeouts are clamped to this value to prevent time overflow.
 inline constexpr base::Duration kMaxCommandTimeout = std::chrono::years(10);
-/// Peers gossiped to, and asked to ping for us, in one round.
+/// Upper bound for Options::gossipNodes and Options::indirectChecks.
 inline constexpr std::size_t kMaxFanOut = 64;
-/// So many others hear at once by push/pull that an application's node leaves; of other news when
-/// no datagram of ours arrives. memberlist has none of it.
+/// Number of peers notified by immediate push/pull of a leave, or of other updates when UDP is
+/// blocked. This is an extension to memberlist.
 inline constexpr std::size_t kAnnouncingPushPulls = 3;
-/// What fits a UDP datagram over IPv4.
+/// Maximum UDP payload over IPv4.
 inline constexpr std::size_t kMaxUdpPayload = 65507;
 
 }  // namespace swimscope::swim

@@ -9,7 +9,7 @@
 namespace swimscope::swim {
 
 enum class State : std::uint8_t { Alive, Suspect, Dead, Left };
-/// "alive", "suspect", "dead", "left".
+/// Returns "alive", "suspect", "dead" or "left".
 const char* stateName(State state);
 
 using wire::Identity;
@@ -17,7 +17,7 @@ using wire::IdentityRef;
 using wire::IdentityView;
 using wire::Versions;
 
-/// A row borrowed from a table; the identity stays valid until the row changes.
+/// Non-owning view of a table row. `identity` is valid until the row changes.
 struct MemberRef {
     const Identity* identity = nullptr;
     std::uint32_t incarnation = 0;
@@ -27,12 +27,12 @@ struct MemberRef {
     std::string_view name() const { return identity->name(); }
 };
 
-/// One row of one node's table: what it believes about a member.
+/// Copy of one row of a node's member table.
 struct Member {
     IdentityRef identity;
     std::uint32_t incarnation = 0;
     State state = State::Dead;
-    /// When the state was entered, on the clock of the believing node's driver.
+    /// Time of the last state change, on the clock of the node that owns the table.
     base::Instant since{};
 
     std::string_view name() const { return identity->name(); }

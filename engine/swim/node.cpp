@@ -25,8 +25,7 @@ constexpr std::size_t kCacheLine = 64;
 
 }  // namespace
 
-/// The parts of a node, and what connects them: an input goes to the part that it is for, between
-/// begin() and settle().
+/// Owns the node's components and routes each input to the responsible one.
 class Node::Impl final : public ExchangeListener {
 public:
     Impl(Options options, wire::Security security, Delegate& delegate, std::uint64_t seed,
@@ -41,7 +40,7 @@ public:
     TimerSnapshot timerSnapshot() const;
     void prefetch(std::size_t step, bool forTimer) const;
 
-    /// Hands an input to a part.
+    /// Sets the current time, runs `handle` and then updates the gossip schedule.
     template <typename Handle>
     void handleInput(base::Instant now, Handle handle) {
         core.now = now;
@@ -120,7 +119,7 @@ void Node::Impl::expire(base::Instant now) {
     if (!core.started) {
         return;
     }
-    // The application may have queued something since the last input.
+    // The delegate may have queued broadcasts since the last input.
     gossip.afterInput();
     handleInput(now, [&] {
         while (const auto key = core.timers.takeDue(now)) {

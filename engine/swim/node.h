@@ -19,60 +19,62 @@
 
 namespace swimscope::swim {
 
-/// These two are not installed: what takes or gives them serves Swimscope's own simulator and
-/// watcher.
+/// The headers for these two types are not installed. The methods that use them exist for
+/// Swimscope's simulator and poller.
 class MemberTable;
 struct SharedPools;
 
-/// What a node is about to do, for whoever draws it; borrowed until the next input.
+/// Snapshot of a node's timers and current probe, for visualization. Valid until the next input.
 struct TimerSnapshot {
-    /// The next probe period begins; nothing when the node does not probe.
+    /// Start of the next probe period, or nullopt if probing is disabled.
     std::optional<base::Instant> nextProbe;
-    /// Whom the present probe is about, empty without one; since when, and when it counts as
-    /// failed.
+    /// Target of the current probe (empty if there is none), followed by its start time and
+    /// deadline.
     std::string_view probeTarget;
     base::Instant probeSentAt{};
     base::Instant probeDeadline{};
-    /// The next round of gossip; nothing while there is no news.
+    /// Time of the next gossip round, or nullopt if no broadcasts are pending.
     std::optional<base::Instant> nextGossip;
-    /// 0 is healthy.
+    /// Lifeguard health score. 0 is healthy.
     std::uint32_t health = 0;
     std::uint32_t incarnation = 0;
 };
 
-/// One memberlist member as a machine: membership, SWIM failure detector with Lifeguard, gossip,
-/// push/pull. See io::StateMachine for how it is driven; protocol.md sections 4 to 7 are its rules.
-/// It is one class because a member's inputs, from packets to commands, act on one state.
+/// A memberlist node as a sans-I/O state machine: membership, SWIM failure detection with
+/// Lifeguard, gossip and push/pull (protocol.md sections 4 to 7). See io::StateMachine for how to
+/// drive it. Not thread-safe. Kept as one class because all inputs, from packets to commands, act
+/// on the same state.
 class Node final : public io::StateMachine {
 public:
-    /// `options` must have passed validate(). `delegate` outlives the node. `seed` decides every
-    /// random choice and every cipher nonce. Nodes of one thread may share `pools`; without them
-    /// the node has its own.
+    /// `options` must have passed validate(), and `delegate` must outlive the node. `seed`
+    /// determines all random choices and cipher nonces. Nodes on the same thread may share `pools`;
+    /// if it is null, the node creates its own.
     Node(Options options, wire::Security security, Delegate& delegate, std::uint64_t seed,
          std::shared_ptr<SharedPools> pools = nullptr);
     ~Node() override;
 
-    /// Announces ourselves alive (our own Joined event) and starts the schedules.
+    /// Marks the local node alive, emits its Joined event and starts the timers.
     void start(base::Instant now);
-    /// Starts in the middle of a cluster's life, believing `table`, which holds ourselves alive and
-    /// stands on our pools. Says nothing to anybody: the others are taken to know.
+    /// Starts with an existing member table, without announcing the node. `table` must use the
+    /// node's pools and list the node as alive.
     void start(base::Instant now, const MemberTable& table);
-    /// The outcome comes as Outcome events with `id`.
+    /// Submits a command. Progress and completion are reported as CommandResult events with `id`.
     void command(base::Instant now, CommandId id, Command command);
-    /// News goes to these alone from now on: a Leave tells them before all others, and what goes
-    /// before it should reach them too.
+    /// Sends future gossip rounds only to these addresses. Use it so that broadcasts queued just
+    /// before a Leave reach the same peers as the leave message.
     void restrictGossipTo(std::vector<base::Endpoint> peers);
-    /// Moves the events since the last call into `out` (cleared first).
+    /// Replaces the contents of `out` with the events emitted since the last call.
     void takeEvents(std::vector<Event>& out);
 
-    /// All rows, ourselves and the dead included, in order of name.
+    /// Returns all members sorted by name, including the local node and members that are dead or
+    /// have left.
     std::vector<Member> members() const;
     std::optional<Member> find(std::string_view name) const;
-    /// The rows themselves, for whoever looks at many of them; until the next input.
+    /// Returns the member table without copying it. Valid until the next input.
     const MemberTable& table() const;
-    /// Rows that are alive or suspect, ourselves included.
+    /// Returns the number of alive and suspect members, including the local node.
     std::size_t liveCount() const;
-    /// How many rows are alive, suspect, dead, left.
+    /// Returns the number of alive, suspect, dead and left members, in that order.
     std::array<std::uint64_t, 4> countByState() const;
     const Options& options() const;
     const wire::Security& security() const;
@@ -81,8 +83,8 @@ public:
     TimerSnapshot timerSnapshot() const;
     PayloadLimits payloadLimits() const;
 
-    /// Gossip that was meant for us and came another way than by a datagram to this node: an alive,
-    /// suspect, dead or user message without its type byte, and who sent it.
+    /// Handles an alive, suspect, dead or user message that arrived outside this node's socket.
+    /// `body` excludes the type byte, and `from` is the original sender.
     void injectGossip(base::Instant now, const base::Endpoint& from, wire::MessageType type,
                       base::BytesView body);
 
@@ -102,10 +104,9 @@ public:
     std::optional<base::Instant> deadline() const override;
     void takeActions(std::vector<io::Action>& out) override;
 
-    /// For a driver of so many nodes that none is in the processor's cache when its turn comes:
-    /// begins to fetch what the next input will touch. What one step fetches the next reads, to
-    /// fetch what that refers to, so they are best taken one input of another node apart. Changes
-    /// nothing.
+    /// Prefetches the memory that the next input will use, for drivers that run many nodes. Each
+    /// step reads what the previous one loaded, so process another node's input between steps. Has
+    /// no observable effect.
     void prefetch(std::size_t step, bool forTimer) const;
     static constexpr std::size_t kPrefetchSteps = 2;
 

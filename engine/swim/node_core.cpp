@@ -16,7 +16,7 @@ NodeCore::NodeCore(Options nodeOptions, wire::Security nodeSecurity, Delegate& n
       random(seed),
       awareness(options.awarenessMaxMultiplier),
       buffers(table.pools()->buffers) {
-    // Peers compare raw address bytes, so ours have one form only.
+    // Peers compare raw address bytes, so always advertise the unmapped form.
     options.advertise.ip = options.advertise.ip.unmapped();
     security.protocolVersion = options.versions.pCur;
 }

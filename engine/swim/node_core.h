@@ -23,8 +23,8 @@
 
 namespace swimscope::swim {
 
-/// Of all parts of a node, in one table: what is due at the same instant comes in the order in
-/// which it was set, whichever part set it.
+/// Timer types of all node components. They share one table, so that timers with equal deadlines
+/// fire in the order in which they were set.
 enum class TimerKind : std::uint8_t {
     ProbeTick,
     ProbeTimeout,
@@ -43,19 +43,20 @@ struct TimerKey {
     auto operator<=>(const TimerKey&) const = default;
 };
 
-/// What all parts of a node work on: its settings, the table, the timers, and what it tells and
-/// does. The parts keep to themselves what only one of them needs.
+/// State shared by the components of a node: options, member table, timers and the outgoing events
+/// and actions.
 struct NodeCore {
     NodeCore(Options nodeOptions, wire::Security nodeSecurity, Delegate& nodeDelegate,
              std::uint64_t seed, std::shared_ptr<SharedPools> pools);
 
     bool isSelf(std::string_view name) const { return name == options.name; }
     bool hasLivePeers() const;
-    /// Our own port when none was given, or when we speak a protocol that knows none.
+    /// Returns the bind port if `requested` is 0 or the protocol version has no ports, and
+    /// `requested` otherwise.
     std::uint16_t effectivePort(std::uint16_t requested) const {
         return requested == 0 || options.versions.pCur < 2 ? options.bindPort : requested;
     }
-    /// What the application announces with us, cut to what fits.
+    /// Returns the delegate's metadata, truncated to the protocol limit.
     base::Bytes loadLocalMeta();
 
     void emit(Event event) { events.push_back(std::move(event)); }
@@ -64,11 +65,11 @@ struct NodeCore {
                     std::optional<base::Duration> elapsed = std::nullopt);
     void applyHealth(std::int64_t delta);
 
-    /// Where a message for a member goes: to the address that was given, or to the member's own.
-    /// Nothing when no socket can use it, or there is no such member; the command has then failed.
+    /// Returns `requested` if set, or else the address of the named member. Fails the command and
+    /// returns nullopt if the member is unknown or the address is unusable.
     std::optional<base::Endpoint> resolveTarget(CommandId id, std::string_view node,
                                                 const std::optional<base::Endpoint>& requested);
-    /// When within an interval a schedule begins, so that nodes started together are not in step.
+    /// Returns a random delay within `interval`, so that nodes started together do not synchronize.
     base::Duration stagger(base::Duration interval);
 
     std::uint32_t nextSeqNo() { return ++seqNo; }
@@ -80,18 +81,18 @@ struct NodeCore {
     Delegate& delegate;
     base::Random random;
     Awareness awareness;
-    /// Of the pools, which the table holds.
+    /// Owned by the shared pools, which `table` keeps alive.
     ScratchBuffers& buffers;
     io::TimerTable<TimerKey> timers;
     Counters counters;
     std::vector<Event> events;
     std::vector<io::Action> actions;
 
-    /// Of the input in hand.
+    /// Time of the input being handled.
     base::Instant now{};
-    /// Where the last datagram came from.
+    /// Source address of the last packet.
     base::Endpoint source;
-    /// Our own row; kNone before the start, and when it was reaped after a leave.
+    /// Row of the local node. kNone before start, and after it has left and been reaped.
     Slot self = MemberTable::kNone;
     std::uint32_t incarnation = 0;
     std::uint32_t seqNo = 0;
@@ -99,7 +100,7 @@ struct NodeCore {
     bool hasLeft = false;
 };
 
-/// Where a member is reached: mapped IPv4 as plain IPv4.
+/// Returns the address to send to for a member, with mapped IPv4 converted to plain IPv4.
 inline base::Endpoint sendAddress(const Identity& identity) {
     return {identity.address().ip.unmapped(), identity.port()};
 }

@@ -12,7 +12,7 @@ using std::chrono::seconds;
 
 namespace {
 
-/// Multicast, or IPv4's broadcast: no stream can be dialled there.
+/// Returns true for multicast and IPv4 broadcast addresses, which cannot accept TCP connections.
 bool isMulticastOrBroadcast(const base::IpAddress& ip) {
     const base::IpAddress plain = ip.unmapped();
     const std::uint8_t first = plain.bytes().front();

@@ -17,12 +17,13 @@ namespace swimscope::swim {
 
 enum class Timing { Lan, Wan, Local };
 
-/// Settings of one node, memberlist's names and defaults (protocol.md 5.1). Validated once.
+/// Settings of a node, with memberlist's names and defaults (protocol.md 5.1). Call validate()
+/// before use.
 struct Options {
     std::string name;
-    /// What we announce; IPv4 always in its 4 byte form.
+    /// Address advertised to peers. IPv4 is always sent in its 4-byte form.
     base::Endpoint advertise;
-    /// Used where a peer's port is 0.
+    /// Default port for seeds and for peers that advertise port 0.
     std::uint16_t bindPort = 7946;
 
     base::Duration tcpTimeout = std::chrono::seconds(10);
@@ -34,34 +35,39 @@ struct Options {
     base::Duration probeInterval = std::chrono::seconds(1);
     base::Duration probeTimeout = std::chrono::milliseconds(500);
     bool disableTcpPings = false;
-    /// True for the nodes that are not pinged by stream; nothing asks all of them.
+    /// Returns true for nodes that must not get the TCP fallback ping. If empty, no node is
+    /// excluded.
     std::function<bool(std::string_view node)> disableTcpPingsFor;
     std::uint32_t awarenessMaxMultiplier = 8;
-    /// Tell a suspect of its suspicion with each ping, so that it can refute at once. memberlist
-    /// always does; off only to study what it is worth.
+    /// Attaches the suspect message to each ping of a suspect node, so that it can refute
+    /// immediately. Always on in memberlist; disable only for experiments.
     bool buddySystem = true;
     base::Duration gossipInterval = std::chrono::milliseconds(200);
     std::uint32_t gossipNodes = 3;
     base::Duration gossipToTheDeadTime = std::chrono::seconds(30);
-    /// A dead node's name may be taken over from another address after this; 0 is never.
+    /// Time after which a dead node's name may be reclaimed from another address. 0 means never.
     base::Duration deadNodeReclaimTime{};
-    /// Addresses that may enter the table; our own must be among them (protocol.md 4.10).
+    /// Addresses allowed in the member list. Must include the advertised address (protocol.md
+    /// 4.10).
     base::AllowList allowed;
-    /// Nothing is sent to an address whose node is not named (protocol.md 6.1).
+    /// If true, nothing is sent to an address without a node name (protocol.md 6.1).
     bool requireNodeNames = false;
-    /// Other members who join are told as Arrived, and not as Joined. memberlist has none of it.
+    /// Reports joining peers as JoinedBatch instead of Joined events. This is an extension to
+    /// memberlist.
     bool bulkEvents = false;
     bool enableCompression = true;
     std::size_t udpBufferSize = 1400;
-    /// We announce protocol 1..5 speaking 2; delegate 0..255 speaking what the dialect needs.
+    /// Announced versions. The default is protocol 2 in the range 1..5, and delegate version 0 in
+    /// the range 0..255. Set dCur as the application requires.
     Versions versions{1, 5, 2, 0, 255, 0};
 
     static Options preset(Timing timing);
-    /// One sentence naming the setting that is out of range.
+    /// Checks all settings. The error names the first one that is out of range.
     base::Status validate() const;
 };
 
-// The formulas of protocol.md 5.4 and 5.5; `n` counts known nodes, ourselves included.
+// The formulas of protocol.md 5.4 and 5.5. `n` is the number of known nodes, including the local
+// node.
 std::uint32_t retransmitLimit(std::uint32_t mult, std::size_t n);
 base::Duration suspicionTimeout(std::uint32_t mult, std::size_t n, base::Duration probeInterval);
 base::Duration pushPullScale(base::Duration interval, std::size_t n);

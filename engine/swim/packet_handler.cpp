@@ -96,7 +96,7 @@ void PacketHandler::onPing(base::BytesView body) {
         return;
     }
     if (m_updater.nameHolder() && !ping->node.empty() && !ping->sourceNode.empty()) {
-        // Whoever pings us by our name has taken us in at this address.
+        // A ping for the local node's name shows that the sender now lists it at this address.
         m_updater.setNameHolder(m_core.options.advertise);
     }
     const std::optional<base::Bytes> payload = m_core.delegate.ackPayload();
@@ -159,7 +159,7 @@ void PacketHandler::onDead(base::BytesView body) {
 }
 
 void PacketHandler::prefetchMessages(std::span<const base::BytesView> messages) {
-    // Written over and not cleared: what is beyond the end is as it was the last time.
+    // Overwrite entries instead of clearing them. Those past the end index are stale.
     if (m_core.buffers.predecoded.size() < messages.size()) {
         m_core.buffers.predecoded.resize(messages.size());
     }

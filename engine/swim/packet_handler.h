@@ -10,7 +10,7 @@
 
 namespace swimscope::swim {
 
-/// What each message of a datagram does (protocol.md 4.1, 4.2).
+/// Decodes incoming packets and dispatches their messages (protocol.md 4.1, 4.2).
 class PacketHandler final : public wire::PacketSink {
 public:
     PacketHandler(NodeCore& core, Gossip& gossip, StateUpdater& updater, Prober& prober)
@@ -19,8 +19,8 @@ public:
     void handlePacket(const base::Endpoint& from, base::BytesView bytes);
 
     void message(wire::MessageType type, base::BytesView body) override;
-    /// As message(), of something that came another way than by a datagram to us: it is not counted
-    /// as one.
+    /// Like message(), but does not update the message counters. Also used for gossip that did not
+    /// arrive in a packet.
     void dispatch(wire::MessageType type, base::BytesView body);
     void prefetchMessages(std::span<const base::BytesView> messages) override;
     void fault(wire::PacketFault fault, const base::LocalizedText& reason,
@@ -34,13 +34,13 @@ private:
     void onSuspect(base::BytesView body);
     void onAlive(base::BytesView body);
     void onDead(base::BytesView body);
-    /// False, and said, when names are required and whoever asks gave none.
+    /// Emits a rejection and returns false if node names are required and the sender gave none.
     bool checkSourceName(std::string_view sourceName);
-    /// The message as it was read ahead; nothing when it was not.
+    /// Returns the predecoded form of this message, or null if there is none.
     const PredecodedAlive* takePredecoded(base::BytesView body);
     void processAlive(const wire::Alive& alive, Slot row);
-    /// What most messages are: one about somebody else that says nothing new, from where we know
-    /// it to be. The same verdict as evaluateAlive, before anything is copied.
+    /// Fast path for the common case: a stale alive message about a peer at its known address.
+    /// Equivalent to evaluateAlive() returning Ignore, but copies nothing.
     bool isStale(const wire::Alive& alive, Slot row) const;
     void reportUndecodable(wire::MessageType type, const base::LocalizedText& reason);
 

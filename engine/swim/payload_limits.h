@@ -4,14 +4,14 @@
 
 namespace swimscope::swim {
 
-/// The largest message in bytes for each way of sending it, with the present keys and label.
+/// Maximum user message size in bytes for each delivery method, given the current keys and label.
 struct PayloadLimits {
-    /// As a datagram that networks carry in one piece.
+    /// Limit for a UDP packet that is not fragmented.
     std::size_t bestEffort = 0;
-    /// As the largest datagram there is.
+    /// Limit for the largest possible UDP packet.
     std::size_t datagram = 0;
     std::size_t broadcast = 0;
-    /// By stream.
+    /// Limit for TCP.
     std::size_t reliable = 0;
 
     bool operator==(const PayloadLimits&) const = default;

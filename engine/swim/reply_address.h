@@ -7,13 +7,13 @@
 
 namespace swimscope::swim {
 
-/// False for addresses that peers made up and no socket can use.
+/// Returns false for an invalid IP address or port 0, which a peer may have sent.
 inline bool isSendable(const base::Endpoint& endpoint) {
     return (endpoint.ip.isV4() || endpoint.ip.isV6()) && endpoint.port != 0;
 }
 
-/// Where a ping is answered: at the address that it names itself, if a socket can use it; else
-/// where the packet came from (protocol.md 4.1).
+/// Returns the address to which a ping is answered: the source address in the message if it is
+/// usable, otherwise the source of the packet (protocol.md 4.1).
 inline base::Endpoint replyAddress(base::BytesView sourceAddr, std::uint16_t sourcePort,
                                    const base::Endpoint& packetSource) {
     const auto ip = base::IpAddress::fromBytes(sourceAddr);

@@ -13,17 +13,16 @@
 
 namespace swimscope::swim {
 
-/// An alive message of the compound in hand, read before its turn.
+/// An alive message of the current compound, decoded in advance for prefetching.
 struct PredecodedAlive {
-    /// Where its body begins.
+    /// Start of the message body, used to match the entry to its message.
     const std::uint8_t* body = nullptr;
     wire::Alive alive;
-    /// Of its name, as the identity pool has it.
+    /// Identity pool hash of the node name.
     std::uint32_t hash = 0;
 };
 
-/// Storage of datagrams that have been handled, for those who write the next. Whoever drives nodes
-/// may give it back here; without that it stays empty.
+/// Free list of packet buffers. A driver may recycle sent packets here to avoid allocations.
 class BufferPool {
 public:
     base::Bytes take() {
@@ -46,9 +45,9 @@ private:
     std::vector<base::Bytes> m_spare;
 };
 
-/// A push/pull as it was last written, for as long as there is nothing else to tell.
+/// The most recently encoded push/pull message, cached until its inputs change.
 struct EncodedState {
-    /// MemberTable::lastChange of the table that it tells of.
+    /// MemberTable::lastChange() of the encoded table.
     std::uint64_t change = 0;
     bool join = false;
     bool compressed = false;
@@ -56,19 +55,19 @@ struct EncodedState {
     base::Bytes bytes;
 };
 
-/// What a node needs while it handles one input and not after it. The nodes of one thread use the
-/// same one after the other: thousands of simulated nodes then work in storage that stays in the
-/// cache instead of each in its own.
+/// Temporary buffers that a node uses while it handles one input. Nodes on the same thread share
+/// them, which keeps them in the CPU cache when thousands of nodes are simulated.
 struct ScratchBuffers {
     wire::PacketDecoder packets;
     wire::Scratch scratch;
-    /// Of a datagram on its way out; borrowed from the queue, or from userBroadcasts.
+    /// Messages of the packet being built. The views point into the broadcast queue or
+    /// userBroadcasts.
     std::vector<base::BytesView> messages;
     std::vector<base::Bytes> userBroadcasts;
     BufferPool spare;
     EncodedState state;
     std::vector<BroadcastQueue::TicketUpdate> ticketUpdates;
-    /// In order, up to predecodedEnd; those before predecodedNext have had their turn.
+    /// Entries from predecodedNext up to predecodedEnd are waiting to be handled, in order.
     std::vector<PredecodedAlive> predecoded;
     std::size_t predecodedNext = 0;
     std::size_t predecodedEnd = 0;

@@ -5,7 +5,7 @@
 
 namespace swimscope::swim {
 
-/// A message that several queues, or several places of one, hold at the same time.
+/// An encoded message that several queues or queue entries can share.
 using SharedBytes = base::Ref<base::Bytes>;
 
 }  // namespace swimscope::swim

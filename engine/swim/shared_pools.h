@@ -9,8 +9,8 @@
 
 namespace swimscope::swim {
 
-/// The last alive message about each identity, so that thousands of nodes that retell it hold it
-/// once. Only for pools that keep their identities.
+/// Caches the latest alive message for each identity, so that thousands of nodes can share one
+/// copy. Enabled only for pools that never remove identities.
 class AliveMessageCache {
 public:
     explicit AliveMessageCache(bool enabled) : m_enabled(enabled) {}
@@ -40,18 +40,18 @@ private:
     std::vector<CacheEntry> m_entries;
 };
 
-/// What the nodes of one thread may share. A node by itself has its own; in a simulation all nodes
-/// live in one, so that what a node says about itself is stored once and not once per listener.
+/// Storage that nodes on the same thread can share. A standalone node has its own. In a simulation
+/// all nodes share one, so that each identity is stored once instead of once per node.
 struct SharedPools {
     explicit SharedPools(IdentityPool::Retention keep = IdentityPool::Retention::WhileUsed)
         : identities(keep), aliveCache(keep == IdentityPool::Retention::Always) {}
 
     IdentityPool identities;
     AliveMessageCache aliveCache;
-    /// Push/pulls between nodes that share these hand over tables instead of their bytes, when the
-    /// stream would be neither labelled nor encrypted. The outcome is the same.
+    /// If true, nodes that share these pools exchange tables instead of encoded bytes in a
+    /// push/pull, unless a label or encryption is in use. The result is the same.
     bool exchangesTables = false;
-    /// Numbers the changes of all tables.
+    /// Source of version stamps for all tables.
     std::uint64_t lastChange = 0;
     ScratchBuffers buffers;
 };

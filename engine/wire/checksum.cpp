@@ -18,8 +18,8 @@ std::uint32_t updateCrc(std::uint32_t crc, base::BytesView bytes) {
 
 #if defined(__x86_64__)
 
-/// x to this power modulo the polynomial, bits mirrored as CRC-32 has them, and one place up,
-/// because a product of two mirrored numbers comes out one place down.
+/// Returns x^exponent modulo the CRC-32 polynomial, bit-reflected. The result is shifted left by
+/// one, because the product of two reflected values is shifted right by one.
 constexpr std::uint64_t powerOfX(int exponent) {
     std::uint32_t value = 0x80000000u;
     for (; exponent > 0; --exponent) {
@@ -35,7 +35,7 @@ constexpr std::size_t kLanes = 4;
     return _mm_loadu_si128(reinterpret_cast<const __m128i*>(from));
 }
 
-/// A lane is worth the same so many bits further on when its halves are multiplied by these powers.
+/// Folds a 128-bit lane forward by `Bits` bits by multiplying its halves with powers of x.
 template <int Bits>
 [[gnu::target("pclmul,sse2")]] __m128i fold(__m128i lane) {
     constexpr auto kFirst = static_cast<long long>(powerOfX(Bits + 32));
@@ -45,12 +45,12 @@ template <int Bits>
                          _mm_clmulepi64_si128(lane, powers, 0x11));
 }
 
-/// Folds the bytes into 16 that have the same remainder, four lanes at a time because a
-/// multiplication takes longer than the start of the next.
+/// Folds the input into 16 bytes with the same remainder. Processes four lanes at a time to hide
+/// the latency of carry-less multiplication.
 [[gnu::target("pclmul,sse2")]] std::uint32_t crc32Clmul(base::BytesView bytes) {
     const std::uint8_t* next = bytes.data();
     std::size_t remainingBytes = bytes.size();
-    // The register starts with all ones.
+    // The initial CRC register is all ones.
     __m128i first = _mm_xor_si128(load(next), _mm_cvtsi32_si128(-1));
     __m128i second = load(next + kLane);
     __m128i third = load(next + 2 * kLane);
@@ -74,7 +74,8 @@ template <int Bits>
     }
     std::array<std::uint8_t, kLane> folded;
     _mm_storeu_si128(reinterpret_cast<__m128i*>(folded.data()), fourth);
-    // The start is in the lane already, so the table goes on from an empty register.
+    // The initial value is already folded in, so the table-based CRC continues from a zero
+    // register.
     return updateCrc(updateCrc(0xffffffffu, folded), {next, remainingBytes});
 }
 

@@ -6,7 +6,7 @@
 
 namespace swimscope::wire {
 
-/// CRC-32 IEEE (protocol.md 3.2); "123456789" gives cbf43926.
+/// Computes the IEEE CRC-32 (protocol.md 3.2). The check value for "123456789" is cbf43926.
 std::uint32_t crc32(base::BytesView bytes);
 
 }  // namespace swimscope::wire

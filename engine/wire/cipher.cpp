@@ -32,7 +32,7 @@ const EVP_CIPHER* algorithmFor(std::size_t keyLength) {
     }
 }
 
-/// PKCS#7 always pads, by a whole block when the text already fills its last one.
+/// PKCS#7 always pads, adding a full block if the plaintext is already aligned.
 std::size_t padLength(std::uint8_t version, std::size_t plainLength) {
     return version == 0 ? kBlock - plainLength % kBlock : 0;
 }
@@ -43,7 +43,7 @@ int asInt(std::size_t length) {
 
 }  // namespace
 
-/// The contexts keep the expanded key and the GCM tables; each message only sets its nonce.
+/// The contexts cache the expanded key and GCM tables, so each message only sets its nonce.
 struct Cipher::Impl {
     Context sealing{EVP_CIPHER_CTX_new()};
     Context opening{EVP_CIPHER_CTX_new()};
@@ -120,8 +120,8 @@ bool Cipher::open(base::BytesView block, base::BytesView aad, base::Bytes& out) 
     bool good = EVP_DecryptFinal_ex(context, &none, &written) == 1;
     std::size_t pad = 0;
     if (good && block[0] == 0) {
-        // The tag covers the pad, but a sender that does not pad must not make us read past the
-        // text.
+        // The tag authenticates the padding, but a sender that omits padding must not cause an
+        // out-of-bounds read.
         pad = text.empty() ? 0 : out.back();
         good = pad >= 1 && pad <= kBlock && pad <= text.size();
     }

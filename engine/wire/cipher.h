@@ -9,20 +9,22 @@
 
 namespace swimscope::wire {
 
-/// Twelve bytes that are never used twice with one key. They come from outside: the engine draws
-/// them, so that a simulation repeats byte for byte.
+/// An AES-GCM nonce, which must never be reused with the same key. The caller supplies it, so that
+/// simulations are reproducible.
 using Nonce = std::array<std::uint8_t, 12>;
 
-/// AES-GCM with one key of 16, 24 or 32 bytes; the key schedule is kept (protocol.md 3.3).
+/// AES-GCM with one key of 16, 24 or 32 bytes. Caches the key schedule (protocol.md 3.3).
 class Cipher {
 public:
     static base::Result<std::unique_ptr<Cipher>> create(base::BytesView key);
     ~Cipher();
 
-    /// Appends version, nonce, ciphertext, tag. Version 0 pads (PKCS#7), version 1 does not.
+    /// Encrypts `plain` and appends the version, nonce, ciphertext and tag to `out`. Version 0 uses
+    /// PKCS#7 padding, and version 1 has no padding.
     void seal(std::uint8_t version, const Nonce& nonce, base::BytesView plain, base::BytesView aad,
               base::Bytes& out);
-    /// Appends the plaintext of a whole block; false when the tag does not fit or the pad is wrong.
+    /// Decrypts a complete block and appends the plaintext to `out`. Returns false if
+    /// authentication fails or the padding is invalid.
     bool open(base::BytesView block, base::BytesView aad, base::Bytes& out);
 
 private:
@@ -31,14 +33,14 @@ private:
     std::unique_ptr<Impl> m_impl;
 };
 
-/// Length of the block for a plaintext of `plainLength` bytes.
+/// Returns the size of the encrypted block for a plaintext of `plainLength` bytes.
 std::size_t sealedLength(std::uint8_t version, std::size_t plainLength);
 
 class Keyring;
 
-/// Checks version and length, then tries every key in ring order. The first form appends the
-/// plaintext to `out`, whose room can be used again for the next block, and returns which key of
-/// the ring opened it.
+/// Validates the version and length, then tries to decrypt with each key in keyring order. The
+/// first overload appends the plaintext to a reusable buffer and returns the index of the matching
+/// key.
 base::Result<std::size_t> openWithRing(const Keyring& ring, base::BytesView block,
                                        base::BytesView aad, base::Bytes& out);
 base::Result<base::Bytes> openWithRing(const Keyring& ring, base::BytesView block,

@@ -8,7 +8,7 @@ namespace swimscope::wire {
 
 namespace {
 
-/// Walks over bytes as long as they are what is expected.
+/// Reads canonical msgpack and fails at the first unexpected byte.
 class CanonicalReader {
 public:
     explicit CanonicalReader(base::BytesView bytes)
@@ -17,7 +17,7 @@ public:
     bool isValid() const { return m_valid; }
     base::BytesView rest() const { return {m_next, m_end}; }
 
-    /// These very bytes. Their number is known to the compiler, which then compares in place.
+    /// Consumes exactly `literal`. The compile-time length lets the compiler inline the comparison.
     template <std::size_t Size>
     CanonicalReader& expect(const char (&literal)[Size]) {
         constexpr std::size_t kLength = Size - 1;
@@ -40,7 +40,7 @@ public:
         out = static_cast<Number>(value);
         return *this;
     }
-    /// Text or bytes of up to 65,535 bytes, or nil, which is empty.
+    /// Reads a string of up to 65,535 bytes. Nil is read as empty.
     CanonicalReader& text(base::BytesView& out) {
         const std::uint8_t first = byte();
         std::size_t length = 0;
@@ -70,7 +70,7 @@ private:
     static constexpr std::uint64_t kNoNumber = ~std::uint64_t{0};
 
     std::size_t remaining() const { return static_cast<std::size_t>(m_end - m_next); }
-    /// Nothing is read after something else than expected.
+    /// Marks the reader as failed, so that all later reads fail too.
     CanonicalReader& fail() {
         m_valid = false;
         m_next = m_end;

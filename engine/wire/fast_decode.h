@@ -5,15 +5,15 @@
 
 namespace swimscope::wire {
 
-// The two messages that a node reads by the million, in the form in which every known encoder
-// writes them (protocol.md 1.3): keys sorted, short maps, short text. Anything else gives false;
-// it is not an error, and the tolerant decoder takes it. Borrowed fields point into the bytes.
+// Fast paths for the two most frequent messages. They accept only the canonical form that all known
+// encoders write (protocol.md 1.3): sorted keys, short maps and short strings. Other input returns
+// false, and the caller falls back to the general decoder. Decoded views point into the input.
 
-/// The body of an alive message, without its type byte. False when it has another form; `alive` is
-/// then unspecified.
+/// Decodes the body of an alive message, without its type byte. Returns false, leaving `alive`
+/// unspecified, if the body is not in canonical form.
 bool fastDecodeAlive(base::BytesView body, Alive& alive);
-/// One entry of a push/pull, which is cut off the front of `bytes`. False when it has another
-/// form; they stay then, and `node` is unspecified.
+/// Consumes one push/pull entry from the front of `bytes`. If it is not in canonical form, returns
+/// false, leaving `bytes` unchanged and `node` unspecified.
 bool fastTakeNodeState(base::BytesView& bytes, PushNodeState& node);
 
 }  // namespace swimscope::wire

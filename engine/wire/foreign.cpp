@@ -12,7 +12,7 @@ namespace {
 constexpr std::string_view kHttp[] = {"GET ",   "HEAD ",   "POST ",    "PUT ",
                                       "PATCH ", "DELETE ", "OPTIONS ", "CONNECT ",
                                       "TRACE ", "PRI * ",  "HTTP/"};
-/// A handshake of TLS (RFC 8446 section 5.1) or DTLS (RFC 9147 section 4).
+/// TLS (RFC 8446 section 5.1) and DTLS (RFC 9147 section 4) handshake records.
 constexpr std::string_view kTls[] = {"\x16\x03", "\x16\xfe"};
 /// RFC 4253 section 4.2.
 constexpr std::string_view kSsh[] = {"SSH-"};

@@ -7,8 +7,8 @@
 
 namespace swimscope::wire {
 
-/// What to say of bytes with which another program has found our port: HTTP, TLS and SSH by their
-/// names; nothing of all others. Nothing of memberlist begins as they do.
+/// Returns an error message if `bytes` starts like HTTP, TLS or SSH, and nullopt otherwise. No
+/// memberlist message has these prefixes.
 std::optional<base::Phrase> detectForeignProtocol(base::BytesView bytes);
 
 }  // namespace swimscope::wire

@@ -12,7 +12,7 @@
 
 namespace swimscope::wire {
 
-/// pMin pMax pCur dMin dMax dCur as announced in alive messages (protocol.md 1.2, 4.9).
+/// Protocol and delegate version ranges, as announced in alive messages (protocol.md 1.2, 4.9).
 struct Versions {
     std::uint8_t pMin = 0;
     std::uint8_t pMax = 0;
@@ -25,7 +25,7 @@ struct Versions {
     bool operator==(const Versions&) const = default;
 };
 
-/// What a node says about itself, borrowed from wherever it was read.
+/// Non-owning view of a node's name, address, metadata and versions.
 struct IdentityView {
     std::string_view name;
     base::Endpoint address{};
@@ -35,13 +35,14 @@ struct IdentityView {
 
 class IdentityRef;
 
-/// The same, kept, and never changed: a node's table, its events, a watcher's answers and the
-/// verdict about a member all refer to the same one. Name, address, versions and metadata stand
-/// right behind it, so a member costs one piece of memory. What it lends lives as long as it does.
+/// Immutable, reference-counted name, address, metadata and versions of a node. Member lists,
+/// events, poll results and verdicts share one instance. The variable-length fields follow the
+/// object in a single allocation. Returned views are valid for the lifetime of the object.
 class Identity {
 public:
     static IdentityRef create(const IdentityView& view);
-    /// With versions as a peer wrote them, of any length; the first kMaxVersionBytes are kept.
+    /// Creates an identity from raw version bytes of any length, keeping the first
+    /// kMaxVersionBytes.
     static IdentityRef create(std::string_view name, const base::Endpoint& address,
                               base::BytesView meta, base::BytesView versions);
     static constexpr std::size_t kMaxVersionBytes = 255;
@@ -55,7 +56,7 @@ public:
     base::BytesView ipBytes() const { return {afterName(), m_ipSize}; }
     std::uint16_t port() const { return m_port; }
     base::BytesView versionBytes() const { return {afterName() + m_ipSize, m_versionsSize}; }
-    /// All 0 unless there are exactly six.
+    /// Returns all zeros unless there are exactly six version bytes.
     Versions versions() const {
         const base::BytesView v = versionBytes();
         return v.size() == 6 ? Versions{v[0], v[1], v[2], v[3], v[4], v[5]} : Versions{};
@@ -71,11 +72,11 @@ private:
     const std::uint8_t* afterName() const {
         return reinterpret_cast<const std::uint8_t*>(this + 1) + m_nameSize;
     }
-    /// Of any length but four; the number of its link stands behind the metadata.
+    /// Returns an address that is not 4 bytes long. Its scope ID is stored after the metadata.
     base::IpAddress nonV4Address() const;
     void release() const;
 
-    /// How many refer to it, on any thread.
+    /// Reference count, shared across threads.
     mutable std::atomic<std::uint32_t> m_refCount = 0;
     std::uint32_t m_nameSize = 0;
     std::uint32_t m_metaSize = 0;
@@ -84,7 +85,7 @@ private:
     std::uint8_t m_versionsSize = 0;
 };
 
-/// Holds an identity, or nothing. As a std::shared_ptr, but half as large.
+/// Nullable reference to an Identity. Like std::shared_ptr, but half the size.
 class IdentityRef {
 public:
     IdentityRef() = default;
@@ -105,8 +106,8 @@ public:
     const Identity& operator*() const { return *m_identity; }
     const Identity* operator->() const { return m_identity; }
     explicit operator bool() const { return m_identity != nullptr; }
-    /// Begins to fetch it from memory. Identities lie in the order in which they were heard: who
-    /// goes through a table by name asks for the one that is kAhead rows on.
+    /// Prefetches the identity into the CPU cache. Identities are allocated in arrival order, so
+    /// code that iterates by name should prefetch kPrefetchDistance rows ahead.
     void prefetch() const {
         base::prefetch(m_identity);
         if (m_identity != nullptr) {
@@ -114,11 +115,11 @@ public:
         }
     }
     static constexpr std::size_t kPrefetchDistance = 12;
-    /// There is one, and somebody else holds it too.
+    /// Returns true if the reference is not null and another reference to the identity exists.
     bool isShared() const {
         return m_identity != nullptr && m_identity->m_refCount.load(std::memory_order_relaxed) > 1;
     }
-    /// The very same one.
+    /// Compares pointers, not contents.
     bool operator==(const IdentityRef&) const = default;
 
 private:
@@ -132,7 +133,7 @@ private:
     const Identity* m_identity = nullptr;
 };
 
-/// They say the same; neither is nothing.
+/// Returns true if both identities have equal contents. Neither may be null.
 inline bool sameIdentity(const IdentityRef& a, const IdentityRef& b) {
     return a == b || *a == *b;
 }

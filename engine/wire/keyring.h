@@ -10,9 +10,8 @@
 
 namespace swimscope::wire {
 
-/// Ordered keys without duplicates; the first is the primary, the only one used to encrypt, all are
-/// tried to decrypt (protocol.md 3.4). Each key holds its cipher context, so that no key schedule
-/// is made per packet. Not thread safe.
+/// Ordered set of encryption keys. The first (primary) key encrypts, and all keys are tried for
+/// decryption (protocol.md 3.4). Each key caches its cipher context. Not thread-safe.
 class Keyring {
 public:
     Keyring();
@@ -20,8 +19,8 @@ public:
     Keyring(Keyring&&) noexcept;
     Keyring& operator=(Keyring&&) noexcept;
 
-    /// Primary first, then the keys in order. Keys without a primary are an error; both empty is
-    /// encryption off.
+    /// Creates a keyring with `primary` first, followed by `keys`. Fails if there are keys but no
+    /// primary. If both are empty, encryption is disabled.
     static base::Result<Keyring> create(std::span<const base::Bytes> keys, base::BytesView primary);
 
     bool empty() const;
@@ -32,7 +31,7 @@ public:
     base::Status use(base::BytesView key);
     base::Status remove(base::BytesView key);
 
-    /// The contexts in ring order; the first encrypts.
+    /// Returns the ciphers in keyring order, primary first.
     std::span<const std::unique_ptr<Cipher>> ciphers() const;
 
 private:

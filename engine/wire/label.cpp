@@ -14,7 +14,7 @@ LabelCheck makeRefusal(base::LocalizedText reason) {
     return {LabelCheck::Verdict::Refused, 0, std::move(reason)};
 }
 
-/// What a label of this length may be; a longer one than a header can name is never sent.
+/// Returns the label, truncated to the maximum length that the header can encode.
 std::string_view truncatedLabel(const Security& security) {
     return std::string_view(security.label).substr(0, kMaxLabel);
 }

@@ -7,21 +7,21 @@ namespace swimscope::wire {
 
 struct LabelCheck {
     enum class Verdict {
-        NeedMore,  ///< the header, or its first byte, is not complete
+        NeedMore,  ///< The label header is incomplete.
         Accepted,
         Refused,
     };
     Verdict verdict = Verdict::NeedMore;
-    /// Bytes to cut off the front; after Accepted.
+    /// Number of leading bytes to strip. Valid if the verdict is Accepted.
     std::size_t headerLength = 0;
-    /// After Refused.
+    /// Valid if the verdict is Refused.
     base::LocalizedText reason{};
 };
 
-/// Judges the front of a packet or of a dialled stream against our label (protocol.md 3.5).
+/// Checks the start of a packet or inbound stream against the configured label (protocol.md 3.5).
 LabelCheck checkLabel(base::BytesView bytes, const Security& security);
 
-/// Appends f4, length, label; nothing without a label.
+/// Appends the label header (0xf4, length, label). Does nothing if there is no label.
 void appendLabelHeader(const Security& security, base::Bytes& out);
 
 }  // namespace swimscope::wire

@@ -16,14 +16,14 @@ constexpr std::uint32_t kEnd = 257;
 constexpr unsigned kFirstWidth = 9;
 constexpr unsigned kMaxWidth = 12;
 constexpr std::uint32_t kCodes = 1u << kMaxWidth;
-/// A string up to this long is copied as one piece of this length, whatever its own.
+/// Strings up to this length are copied with one fixed-size copy.
 constexpr std::uint32_t kCopyChunk = 32;
-/// Room is set aside for so many times the input, as tables need it, and touched in such steps.
+/// Output capacity is reserved at the compression ratio typical of member lists, then resized in
+/// steps of kGrowthStep.
 constexpr std::size_t kTypicalRatio = 16;
 constexpr std::size_t kGrowthStep = 65536;
 
-/// Packs codes from the least significant bit upwards; the caller guarantees the room, and one byte
-/// more.
+/// Packs codes LSB first. The buffer must be large enough for the output plus one byte.
 class BitWriter {
 public:
     explicit BitWriter(std::uint8_t* next) : m_next(next) {}
@@ -31,7 +31,8 @@ public:
     void put(std::uint32_t code, unsigned width) {
         m_bits |= std::uint64_t{code} << m_count;
         m_count += width;
-        // One byte is whole or two are, and no processor can foresee which.
+        // Always write two bytes, because branching on the number of complete bytes is
+        // unpredictable.
         m_next[0] = static_cast<std::uint8_t>(m_bits);
         m_next[1] = static_cast<std::uint8_t>(m_bits >> 8);
         m_next += m_count / 8;
@@ -75,11 +76,11 @@ public:
 
 private:
     base::BytesView m_input;
-    /// In bits.
+    /// Read position in bits.
     std::size_t m_position = 0;
 };
 
-/// Every byte at the place of its value, and room for a piece behind the last.
+/// Identity table of all byte values, padded so that a fixed-size copy stays in bounds.
 constexpr auto kLiterals = [] {
     std::array<std::uint8_t, kClear + kCopyChunk> bytes{};
     for (std::size_t i = 0; i < kClear; ++i) {
@@ -90,13 +91,13 @@ constexpr auto kLiterals = [] {
 
 }  // namespace
 
-/// Open addressing over (code, next byte) -> code. An entry is key (20 bits) and code (12 bits), or
-/// 0. A short input uses only the front: a member that wakes to send one packet finds a cold cache.
+/// Open-addressing hash table from (code, next byte) to code. An entry holds a 20-bit key and a
+/// 12-bit code, or 0 if empty. Short inputs use only a prefix of the table to reduce cache misses.
 struct LzwEncoder::Table {
-    static constexpr std::size_t kSlots = 16384;  // at most 3838 are in use
+    static constexpr std::size_t kSlots = 16384;  // At most 3838 are in use.
 
     std::array<std::uint32_t, kSlots> slots;
-    /// A power of two.
+    /// Number of active slots, a power of two.
     std::size_t size = kSlots;
 
     void begin(std::size_t inputBytes) {
@@ -105,11 +106,12 @@ struct LzwEncoder::Table {
     }
     void reset() { std::fill_n(slots.begin(), size, 0); }
 
-    /// The slot of the key, or the free one where it belongs; `child` is its code or 0.
+    /// Returns the slot that holds the key, or the free slot for it. Sets `child` to its code, or
+    /// to 0 if absent.
     std::size_t find(std::uint32_t code, std::uint8_t next, std::uint32_t& child) const {
         const std::uint32_t key = code << 8 | next;
         std::size_t slot = (code ^ (next * 0x9e3779b1u >> 18)) & (size - 1);
-        // Neighbouring codes have neighbouring slots, so each key has a stride of its own.
+        // Adjacent codes hash to adjacent slots, so use a per-key stride to avoid clustering.
         while (slots[slot] >> kMaxWidth != key && slots[slot] != 0) {
             slot = (slot + (key * 0x9e3779b1u >> 18 | 1)) & (size - 1);
         }
@@ -128,7 +130,7 @@ struct LzwEncoder::Run {
     std::uint32_t high = kEnd;
     unsigned width = kFirstWidth;
 
-    /// Writes a data code; false when that filled the table, which is then empty again.
+    /// Writes a data code. Returns false if the table became full and was reset.
     bool data(std::uint32_t code) {
         bits.put(code, width);
         if (++high == 1u << width) {
@@ -167,7 +169,7 @@ LzwEncoder::LzwEncoder() : m_table(std::make_unique<Table>()) {}
 LzwEncoder::~LzwEncoder() = default;
 
 void LzwEncoder::encode(base::BytesView input, base::Bytes& out) {
-    // Every byte makes at most one code of 12 bits, every 3838 codes a clear of 12 bits.
+    // Worst case: one 12-bit code per byte, plus a 12-bit clear code every 3838 codes.
     const std::size_t start = out.size();
     out.resize(start + input.size() + input.size() / 2 + input.size() / 1024 + 16);
     m_table->begin(input.size());
@@ -180,14 +182,14 @@ void LzwEncoder::encode(base::BytesView input, base::Bytes& out) {
     out.resize(static_cast<std::size_t>(run.bits.finish() - out.data()));
 }
 
-/// A string of the table is always a piece of the output already written: the string before it and
-/// the one byte behind that. So an entry is a place and a length, and there are no chains to walk.
+/// Decoder string table. Every string already occurs in the output (the previous string plus the
+/// next byte), so an entry is an offset and a length, and no prefix chains are needed.
 struct LzwDecoder::Table {
     struct Entry {
         std::uint32_t start = 0;
         std::uint32_t length = 0;
     };
-    /// Those of literals are places in kLiterals.
+    /// Entries for literals are offsets into kLiterals.
     std::array<Entry, kCodes> entries;
 
     Table() {
@@ -200,7 +202,7 @@ struct LzwDecoder::Table {
 struct LzwDecoder::Run {
     Table& table;
     base::Bytes& out;
-    /// Where in `out` ours begins; all other places and sizes count from there.
+    /// Offset in `out` at which this run starts. All other offsets and sizes are relative to it.
     std::size_t begin;
     std::uint8_t* first;
     std::size_t limit;
@@ -216,11 +218,11 @@ struct LzwDecoder::Run {
         previous = {};
     }
 
-    /// `more` bytes fit the limit.
+    /// Grows the output by at least `more` bytes, which must fit within the limit.
     void ensureSpace(std::size_t more) {
         const std::size_t newSize = std::min(limit, size + more + std::min(size, kGrowthStep));
         if (begin + newSize > out.capacity()) {
-            // Without this the vector would set aside twice as much as it has.
+            // Reserve explicitly, because the vector would otherwise double its capacity.
             out.reserve(begin + std::min(limit, newSize + newSize / 2));
         }
         base::prefault(out.data() + out.size(), newSize - available);
@@ -229,7 +231,7 @@ struct LzwDecoder::Run {
         available = newSize;
     }
 
-    /// Which kind of string comes next no processor can foresee, so all are copied in one way.
+    /// Copies literals and table strings through one code path to avoid an unpredictable branch.
     void copy(Table::Entry entry, bool literal) {
         const std::array<const std::uint8_t*, 2> sources{first, kLiterals.data()};
         const std::uint8_t* from = sources[literal] + entry.start;
@@ -241,13 +243,13 @@ struct LzwDecoder::Run {
         } else {
             std::memmove(to, from, entry.length);
         }
-        // The string of the next free code ends with the byte that was only now written first.
+        // In the KwKwK case, the last byte of the string is the first byte that was just written.
         to[entry.length - 1] = from[entry.length - 1];
     }
 
     LzwResult data(std::uint32_t code) {
-        // Every code up to the highest has its string by now, except right after a clear, where
-        // only literals are below.
+        // All codes up to `high` are defined, except directly after a clear code, when only
+        // literals are.
         if (code > high) {
             return LzwResult::Corrupt;
         }
@@ -276,12 +278,13 @@ struct LzwDecoder::Run {
             ++width;
             return;
         }
-        // Full: nothing more is learnt until a clear code.
+        // The table is full, so add no entries until the next clear code.
         --high;
         previous = {};
     }
 
-    /// In one piece, so that the run stays in registers: a written byte might else be part of it.
+    /// Force inlining so that the decoder state stays in registers. Otherwise byte writes could
+    /// alias it.
     [[gnu::flatten, gnu::always_inline]] LzwResult process(base::BytesView input) {
         BitReader bits(input);
         std::uint32_t code = 0;

@@ -9,19 +9,18 @@ namespace swimscope::wire {
 
 enum class LzwResult {
     Ok,
-    Corrupt,   ///< an impossible code, or no end code
-    TooLarge,  ///< would inflate to more than the given maximum
+    Corrupt,   ///< Invalid code or missing end code.
+    TooLarge,  ///< The output would exceed the given maximum.
 };
 
-/// Compresses in Go's flavour of LZW: least significant bit first, eight bit literals, codes of 9
-/// to 12 bits, a leading clear code (protocol.md 3.1). The room for the string table is kept
-/// between calls.
+/// Encoder for Go's LZW variant: LSB first, 8-bit literals, 9- to 12-bit codes and a leading clear
+/// code (protocol.md 3.1). Reuses its string table between calls.
 class LzwEncoder {
 public:
     LzwEncoder();
     ~LzwEncoder();
 
-    /// Appends the stream.
+    /// Compresses `input` and appends the result to `out`.
     void encode(base::BytesView input, base::Bytes& out);
 
 private:
@@ -30,17 +29,18 @@ private:
     std::unique_ptr<Table> m_table;
 };
 
-/// Inflates what LzwEncoder and any Go release write: with or without the leading clear code.
+/// Decoder for the output of LzwEncoder and of all Go releases, with or without the leading clear
+/// code.
 class LzwDecoder {
 public:
     LzwDecoder();
     ~LzwDecoder();
 
-    /// Appends at most `maxOutput` bytes. `out` keeps its old content only, when the result is not
-    /// Ok; `written` counts what was written even then, so that a caller can charge for the work.
+    /// Appends at most `maxOutput` decompressed bytes to `out`. On failure, `out` is restored, but
+    /// `written` still reports the bytes produced so that the caller can account for the work.
     LzwResult decode(base::BytesView input, std::size_t maxOutput, base::Bytes& out,
                      std::size_t& written);
-    /// The same, and what came before the damage, the cut or the limit stays.
+    /// Like decode(), but keeps the output produced before a failure.
     LzwResult decodePartial(base::BytesView input, std::size_t maxOutput, base::Bytes& out);
 
 private:
@@ -49,7 +49,8 @@ private:
     std::unique_ptr<Table> m_table;
 };
 
-/// The coders of the calling thread: all nodes of a simulation share one table of each kind.
+/// Convenience functions that use a thread-local encoder and decoder, so that all nodes of a
+/// simulation share their tables.
 void lzwCompress(base::BytesView input, base::Bytes& out);
 LzwResult lzwDecompress(base::BytesView input, std::size_t maxOutput, base::Bytes& out);
 LzwResult lzwDecompress(base::BytesView input, std::size_t maxOutput, base::Bytes& out,

@@ -10,7 +10,7 @@
 
 namespace swimscope::wire {
 
-/// First byte of every message (protocol.md 1.1).
+/// The first byte of every message (protocol.md 1.1).
 enum class MessageType : std::uint8_t {
     Ping = 0,
     IndirectPing = 1,
@@ -29,14 +29,14 @@ enum class MessageType : std::uint8_t {
     HasLabel = 244,
 };
 
-/// The field's name as memberlist writes it, "unknown" for anything else.
+/// Returns memberlist's name for a message type, or "unknown".
 const char* messageTypeName(std::uint8_t type);
 
-/// Wire values of a node's state; only push/pull carries them.
+/// Wire values of a node's state. Only push/pull messages carry them.
 enum class NodeState : std::uint8_t { Alive = 0, Suspect = 1, Dead = 2, Left = 3 };
 
-// One plain struct per message (protocol.md 1.2). Texts and bytes are borrowed: from the packet
-// they were decoded from, or from the caller that encodes them.
+// One struct per message type (protocol.md 1.2). Strings and bytes are views into the decoded
+// packet or into data owned by the encoding caller.
 
 struct Ping {
     std::uint32_t seqNo = 0;
@@ -59,7 +59,7 @@ struct IndirectPing {
 
 struct Ack {
     std::uint32_t seqNo = 0;
-    /// Absent is nil on the wire, which differs from empty.
+    /// Nullopt is encoded as nil, which differs from an empty payload.
     std::optional<base::BytesView> payload;
 };
 
@@ -80,7 +80,7 @@ struct Suspect {
 struct Dead {
     std::uint32_t incarnation = 0;
     std::string_view node;
-    /// Equal to `node` when it left on purpose.
+    /// Equals `node` for a graceful leave.
     std::string_view from;
 };
 
@@ -89,9 +89,9 @@ struct Alive {
     std::string_view node;
     base::BytesView addr;
     std::uint16_t port = 0;
-    /// Empty is written as nil; peers flip the two (protocol.md 1.3).
+    /// Empty metadata is encoded as nil. Peers use the two interchangeably (protocol.md 1.3).
     base::BytesView meta;
-    /// Six bytes pMin pMax pCur dMin dMax dCur; a peer may send any length.
+    /// Normally six bytes (pMin, pMax, pCur, dMin, dMax, dCur), but a peer may send any length.
     base::BytesView vsn;
 };
 
@@ -107,7 +107,7 @@ struct PushNodeState {
     std::uint16_t port = 0;
     base::BytesView meta;
     std::uint32_t incarnation = 0;
-    /// As on the wire; values beyond NodeState are possible.
+    /// Raw wire value, which may be outside the range of NodeState.
     std::int64_t state = 0;
     base::BytesView vsn;
 };

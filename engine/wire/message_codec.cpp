@@ -6,14 +6,14 @@ namespace swimscope::wire {
 
 namespace {
 
-/// More than all keys, numbers and length fields of the widest message together.
+/// Upper bound on the combined size of all keys, numbers and length fields of any message.
 constexpr std::size_t kFixedBound = 192;
 
 void writeType(MsgpackWriter& writer, MessageType type) {
     writer.byte(static_cast<std::uint8_t>(type));
 }
 
-/// An absent and an empty byte string are the same to every peer; nil is what Go nodes mostly send.
+/// Encodes empty bytes as nil, as Go nodes usually do. Peers treat both the same.
 void writeBytesOrNil(MsgpackWriter& writer, base::BytesView bytes) {
     if (bytes.empty()) {
         writer.nil();
@@ -28,7 +28,7 @@ std::uint8_t countSourceFields(const T& message) {
                                      (message.sourcePort != 0));
 }
 
-/// The three Source keys are left out when empty or 0 (protocol.md 1.2).
+/// Writes the three Source fields, omitting those that are empty or 0 (protocol.md 1.2).
 template <typename T>
 void writeSource(MsgpackWriter& writer, const T& message) {
     if (!message.sourceAddr.empty()) {
@@ -45,7 +45,7 @@ void writeSource(MsgpackWriter& writer, const T& message) {
     }
 }
 
-/// Suspect and dead differ in the type byte only.
+/// Suspect and dead messages differ only in their type byte.
 template <typename T>
 void writeSuspectOrDead(MessageType type, const T& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound + message.from.size() + message.node.size());

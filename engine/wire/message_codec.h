@@ -8,11 +8,12 @@
 
 namespace swimscope::wire {
 
-/// Storage for the rare field that cannot be borrowed from the input (a byte string sent as an
-/// array of ints). Reused by the caller; clearing it invalidates what was decoded with it.
+/// Backing storage for the rare field that cannot point into the input (a byte string sent as an
+/// integer array). Clearing it invalidates messages decoded with it.
 using Scratch = std::deque<base::Bytes>;
 
-// Encoders append the type byte and the body, keys sorted, in the forms of protocol.md section 11.
+// Encoders append the type byte and the body with sorted keys, in the forms of protocol.md section
+// 11.
 void encode(const Ping& message, base::Bytes& out);
 void encode(const IndirectPing& message, base::Bytes& out);
 void encode(const Ack& message, base::Bytes& out);
@@ -22,9 +23,9 @@ void encode(const Suspect& message, base::Bytes& out);
 void encode(const Dead& message, base::Bytes& out);
 void encode(const Alive& message, base::Bytes& out);
 void encode(const PushPullHeader& message, base::Bytes& out);
-/// Without a type byte: node states follow their header bare.
+/// Writes no type byte, because node states directly follow the push/pull header.
 void encode(const PushNodeState& message, base::Bytes& out);
-/// With type byte 8: the stream form of a user message; the raw bytes follow it.
+/// Writes the header (type byte 8) of a user message on a stream. The raw payload must follow.
 void encode(const UserMsgHeader& message, base::Bytes& out);
 void encode(const Compress& message, base::Bytes& out);
 
@@ -35,8 +36,8 @@ base::Bytes encoded(const T& message) {
     return out;
 }
 
-// Decoders read a body, without its type byte, with the tolerance of protocol.md 1.4; bytes after
-// the map are ignored. Borrowed fields point into `body` (or `scratch`).
+// Decoders read a body without its type byte, accepting the variants in protocol.md 1.4 and
+// ignoring trailing bytes. Views point into `body` or `scratch`.
 base::Result<Ping> decodePing(base::BytesView body, Scratch& scratch);
 base::Result<IndirectPing> decodeIndirectPing(base::BytesView body, Scratch& scratch);
 base::Result<Ack> decodeAck(base::BytesView body, Scratch& scratch);
@@ -49,8 +50,8 @@ base::Result<PushPullHeader> decodePushPullHeader(base::BytesView body, Scratch&
 base::Result<UserMsgHeader> decodeUserMsgHeader(base::BytesView body, Scratch& scratch);
 base::Result<Compress> decodeCompress(base::BytesView body, Scratch& scratch);
 
-// The same, cutting the value off the front of `bytes`: what a stream carries one after another.
-// After an error `bytes` is unspecified.
+// These decoders consume one value from the front of `bytes`, for reading streams. After an error,
+// `bytes` is unspecified.
 base::Result<PushPullHeader> takePushPullHeader(base::BytesView& bytes, Scratch& scratch);
 base::Result<PushNodeState> takePushNodeState(base::BytesView& bytes, Scratch& scratch);
 

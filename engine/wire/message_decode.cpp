@@ -11,7 +11,7 @@ namespace swimscope::wire {
 
 namespace {
 
-/// Reads the value of one field into the member it belongs to.
+/// Decodes a msgpack value into a struct field of the matching type.
 class FieldReader {
 public:
     FieldReader(MsgpackReader& reader, Scratch& scratch) : m_reader(reader), m_scratch(scratch) {}
@@ -44,8 +44,8 @@ private:
     Scratch& m_scratch;
 };
 
-// The keys of each message in the order in which Go declares its fields, which only matters for a
-// message that comes as an array.
+// The keys of each message in Go's field order. The order matters only for messages encoded as
+// arrays.
 constexpr std::array<std::string_view, 5> kPingKeys = {"SeqNo", "Node", "SourceAddr", "SourcePort",
                                                        "SourceNode"};
 constexpr std::array<std::string_view, 8> kIndirectPingKeys = {
@@ -130,7 +130,7 @@ bool readField(FieldReader& field, std::string_view key, Dead& message) {
     return readSuspectOrDeadField(field, key, message);
 }
 
-/// The fields that alive and a push/pull node state share.
+/// Reads the fields common to alive messages and push/pull node states.
 template <typename T>
 bool readNodeField(FieldReader& field, std::string_view key, T& message) {
     if (key == "Addr") {

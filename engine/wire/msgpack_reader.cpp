@@ -140,7 +140,7 @@ bool MsgpackReader::readIntArray(std::uint8_t first, base::BytesView& out, Scrat
     if (first >= 0xdc && !readBigEndian(first == 0xdc ? 2 : 4, count)) {
         return false;
     }
-    // Each item takes at least one byte, so a count that cannot be true allocates nothing.
+    // Each item takes at least one byte, so reject impossible counts before allocating.
     if (count > remaining()) {
         return false;
     }

@@ -9,12 +9,11 @@
 
 namespace swimscope::wire {
 
-/// Reads msgpack values one after another out of borrowed bytes, without copying, with the
-/// tolerance of protocol.md 1.4: a byte string may come in any string or binary form or as an array
-/// of ints, nil stands for the zero value, and an integer may be wider than needed. The encoding of
-/// an integer stays visible, since `cc 01` is no bool while `01` is: a general library hides that.
-///
-/// Every read returns false on bytes that do not fit; the position is then unspecified.
+/// Zero-copy msgpack reader that accepts the variants in protocol.md 1.4: byte strings in any
+/// string, binary or integer-array form, nil as the zero value, and over-wide integers. A
+/// general-purpose library would hide the integer encoding, which matters here because `01` is a
+/// valid bool and `cc 01` is not.
+/// Each read returns false on invalid input and leaves the position unspecified.
 class MsgpackReader {
 public:
     enum class StructForm { Map, Array };
@@ -22,18 +21,19 @@ public:
     explicit MsgpackReader(base::BytesView bytes)
         : m_next(bytes.data()), m_end(bytes.data() + bytes.size()) {}
 
-    /// Header of a struct: a map, an array of its fields, or nil for a struct of zeros.
+    /// Reads a struct header: a map, an array of fields, or nil for a zero-valued struct.
     bool readStruct(StructForm& form, std::uint32_t& fields);
     bool readText(std::string_view& out);
-    /// Nothing for nil. `scratch` keeps the bytes of a string that came as an array.
+    /// Reads a byte string, or nullopt for nil. A string sent as an array is stored in `scratch`.
     bool readBytes(std::optional<base::BytesView>& out, Scratch& scratch);
-    /// A string of which only the front may be there, in any form but the array of ints.
+    /// Reads the available part of a possibly truncated string. Does not accept the integer-array
+    /// form.
     bool readPartialString(base::BytesView& out);
-    /// An unsigned number up to `max`.
+    /// Reads an unsigned integer, failing if it exceeds `max`.
     bool readUnsigned(std::uint64_t max, std::uint64_t& out);
     bool readSigned(std::int64_t& out);
     bool readBool(bool& out);
-    /// Moves over one value of any kind, nested at most kMaxMsgpackDepth deep.
+    /// Skips one value of any type, nested at most kMaxMsgpackDepth levels deep.
     bool skip();
 
     std::size_t remaining() const { return static_cast<std::size_t>(m_end - m_next); }

@@ -6,7 +6,8 @@ namespace swimscope::wire {
 
 namespace {
 
-/// Big endian number of `width` bytes after the first byte; nothing while it is not complete.
+/// Reads a big-endian integer of `width` bytes after the first byte. Returns nullopt if it is
+/// incomplete.
 std::optional<std::uint64_t> numberAfterFirst(base::BytesView rest, std::size_t width) {
     if (rest.size() < 1 + width) {
         return std::nullopt;
@@ -18,13 +19,13 @@ std::optional<std::uint64_t> numberAfterFirst(base::BytesView rest, std::size_t 
     return value;
 }
 
-/// How the value behind a first byte from c0 to df is laid out.
+/// Layout of a value whose first byte is in the range 0xc0 to 0xdf.
 struct Layout {
     enum class Kind : std::uint8_t { Invalid, Fixed, Data, Array, Map };
     Kind kind;
-    /// Width of the length field, or bytes after the first for Fixed.
+    /// Width of the length field or, for Fixed, the number of bytes after the first.
     std::uint8_t width;
-    /// Bytes between the length field and the data (the type of an extension).
+    /// Number of bytes between the length field and the data (the type byte of an extension).
     std::uint8_t extra = 0;
 };
 
@@ -77,8 +78,8 @@ MsgpackScanner::State MsgpackScanner::take(std::uint64_t length) {
     return State::Done;
 }
 
-/// Moves over one first byte with its length field and data; containers are opened. The position
-/// may end up behind the data that is there: the next call then waits for it.
+/// Skips one scalar or enters one container. The position may move past the available data, in
+/// which case the next call waits for more.
 MsgpackScanner::State MsgpackScanner::step(base::BytesView rest) {
     const std::uint8_t first = rest[0];
     if (first < 0x80 || first >= 0xe0) {

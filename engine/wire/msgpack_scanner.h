@@ -8,15 +8,16 @@
 
 namespace swimscope::wire {
 
-/// Finds where one msgpack value ends without looking at what it means. Works on a growing buffer:
-/// it remembers how far it got, so that a value arriving in many pieces is scanned only once.
+/// Finds the end of one msgpack value without decoding it. Scanning is incremental, so a value that
+/// arrives in pieces is scanned only once.
 class MsgpackScanner {
 public:
     enum class State { NeedMore, Done, Invalid };
 
-    /// `bytes` starts at the value and is at least as long as in the call before.
+    /// Continues scanning. `bytes` must start at the value and be at least as long as in the
+    /// previous call.
     State advance(base::BytesView bytes);
-    /// Bytes of the value; after Done.
+    /// Returns the size of the value in bytes. Valid after State::Done.
     std::size_t length() const { return m_position; }
 
 private:
@@ -24,7 +25,7 @@ private:
     State open(std::uint64_t items, std::size_t header);
     State take(std::uint64_t length);
 
-    /// Values still to come at each open level; the first level is the value itself.
+    /// Number of values remaining at each nesting level. Level 0 is the top-level value.
     std::array<std::uint64_t, kMaxMsgpackDepth> m_remaining{1};
     std::size_t m_depth = 1;
     std::size_t m_position = 0;

@@ -7,15 +7,15 @@
 
 namespace swimscope::wire {
 
-/// Appends msgpack in the forms of protocol.md section 11: strings and byte strings as fixstr,
-/// str16 or str32 (never str8, never bin), numbers in the smallest unsigned form, nil for absent
-/// bytes.
+/// Writes msgpack in the forms of protocol.md section 11: strings and byte strings as fixstr, str16
+/// or str32 (never str8 or bin), numbers in the smallest unsigned form, and nil for absent bytes.
 class MsgpackWriter {
 public:
-    /// Grows `out` once by `bound`, which no sequence of writes may pass; finish() cuts the rest.
+    /// Grows `out` by `bound` bytes, which the writes must not exceed. finish() trims the unused
+    /// part.
     MsgpackWriter(base::Bytes& out, std::size_t bound);
 
-    /// Bytes that a string of `length` bytes takes at most.
+    /// Returns the maximum encoded size of a string of `length` bytes.
     static constexpr std::size_t stringBound(std::size_t length) { return 5 + length; }
     static constexpr std::size_t kNumberBound = 9;
 

@@ -8,9 +8,11 @@ namespace swimscope::wire {
 
 namespace {
 
-/// A node of a real cluster takes more, so there is room for all without believing the count.
+/// Lower bound on the size of a realistic entry, used to reserve memory without trusting the
+/// declared count.
 constexpr std::size_t kMinNodeBytes = 48;
-/// A cluster has few kinds of nodes, but a peer may make up any number.
+/// Bounds the comparisons per entry. Real clusters have few version combinations, but a peer can
+/// send any number.
 constexpr std::size_t kSamplesCompared = 16;
 
 }  // namespace

@@ -12,33 +12,33 @@
 
 namespace swimscope::wire {
 
-/// The nodes of one push/pull, all of them readable. They stay in the bytes that they came in and
-/// are read again when asked for, which is quicker than finding memory for thousands of them.
-/// Everything is borrowed from those bytes and from the scratch.
+/// The validated node entries of one push/pull message. Entries are decoded again on access, which
+/// is faster than allocating thousands of them. All views point into the input bytes and the
+/// scratch storage.
 class NodeStates {
 public:
-    /// Cuts up to `count` nodes off the front of `bytes` (less than 2 GB); fewer when these end
-    /// between two. After an error `bytes` is unspecified.
+    /// Consumes up to `count` entries from the front of `bytes`, which must be under 2 GB. Takes
+    /// fewer if the input ends at an entry boundary. After an error, `bytes` is unspecified.
     static base::Result<NodeStates> take(std::size_t count, base::BytesView& bytes,
                                          Scratch& scratch);
 
     std::size_t size() const { return m_offsets.size(); }
     PushNodeState operator[](std::size_t index) const;
     std::vector<PushNodeState> all() const;
-    /// In their order, at least the first of each state with each set of versions: a few that stand
-    /// for all where only these two matter.
+    /// Returns representative entries in order, including the first for each combination of state
+    /// and versions. Sufficient for checks that depend only on those two fields.
     std::span<const PushNodeState> samples() const { return m_samples; }
 
 private:
-    /// In a place: the rest of it is an index of m_unusual.
+    /// Marks an offset whose remaining bits are an index into m_nonCanonical.
     static constexpr std::uint32_t kNonCanonicalFlag = 1u << 31;
 
     void addSample(const PushNodeState& node);
 
     base::BytesView m_bytes;
-    /// Where each begins in m_bytes.
+    /// Offset of each entry in m_bytes.
     std::vector<std::uint32_t> m_offsets;
-    /// Those that only the tolerant decoder reads.
+    /// Entries that the fast decoder cannot read.
     std::vector<PushNodeState> m_nonCanonical;
     std::vector<PushNodeState> m_samples;
 };

@@ -22,11 +22,11 @@ std::uint32_t readBigEndian32(base::BytesView bytes) {
            std::uint32_t{bytes[2]} << 8 | bytes[3];
 }
 
-/// So many bytes, more than a bare ack has, take seven codes at best: eleven bytes with the first
-/// and the last code, in a wrapper of thirteen.
+/// Packets up to this size, which includes a bare ack, never shrink: they need at least seven
+/// codes, or 11 bytes with the clear and end codes, plus a 13-byte wrapper.
 constexpr std::size_t kMinCompressibleSize = 24;
 
-/// Replaces the packet by its compressed form, but only when that is smaller.
+/// Replaces the packet with its compressed form if that is smaller.
 void compressIfSmaller(base::Bytes& packet) {
     if (packet.size() <= kMinCompressibleSize) {
         return;
@@ -42,7 +42,7 @@ void compressIfSmaller(base::Bytes& packet) {
     }
 }
 
-/// Fills the first kCrcHeader bytes, which are for the checksum of the others.
+/// Writes the checksum of the payload into the first kCrcHeader bytes.
 void writeCrc(base::Bytes& packet) {
     std::uint32_t crc = crc32(base::BytesView(packet).subspan(kCrcHeader));
     packet[0] = static_cast<std::uint8_t>(MessageType::HasCrc);
@@ -51,7 +51,8 @@ void writeCrc(base::Bytes& packet) {
     }
 }
 
-/// In this storage, with so many bytes left free in front; empty when there is no message.
+/// Packs the messages into `out` after `headroom` reserved bytes, as a compound if there are
+/// several. Returns empty bytes if there are none.
 base::Bytes packMessages(std::span<const base::BytesView> messages, std::size_t headroom,
                          base::Bytes out) {
     messages = messages.first(std::min(messages.size(), kMaxCompoundPartsSent));
@@ -143,7 +144,7 @@ bool PacketDecoder::decrypt(base::BytesView& rest, const Security& security, Pac
         rest = m_plain;
         return true;
     }
-    // While encryption is being switched on in a running cluster, plaintext is taken as it is.
+    // Accept plaintext while encryption is being rolled out in a running cluster.
     if (!security.verifyIncoming) {
         return true;
     }
@@ -231,7 +232,7 @@ void PacketDecoder::unwrapCompress(base::BytesView message, std::size_t depth, P
     std::size_t written = 0;
     const LzwResult result =
         lzwDecompress(compress->buf, m_maxInflated - m_inflatedTotal, inflated, written);
-    // A damaged part has cost its bytes too, and what did not fit has cost all that was left.
+    // Corrupt parts also count against the budget, and an oversized part exhausts it.
     m_inflatedTotal = result == LzwResult::TooLarge ? m_maxInflated : m_inflatedTotal + written;
     switch (result) {
         case LzwResult::Ok:
@@ -250,7 +251,7 @@ void PacketDecoder::unwrapCompress(base::BytesView message, std::size_t depth, P
 
 base::Bytes encodePacket(std::span<const base::BytesView> messages, const Security& security,
                          const PacketOptions& options, base::Bytes storage) {
-    // What is compressed first gets its checksum in front later.
+    // With compression, the checksum header is inserted afterward instead of reserved.
     const bool crcInPlace = options.crc && !options.compress;
     base::Bytes packet = packMessages(messages, crcInPlace ? kCrcHeader : 0, std::move(storage));
     if (packet.empty()) {

@@ -14,29 +14,29 @@
 
 namespace swimscope::wire {
 
-/// Why a datagram, or one message in it, was dropped. Each has a counter at the node.
+/// Reason why a packet, or one message in it, was dropped. The node has a counter for each.
 enum class PacketFault {
     Empty,
-    BadLabel,       ///< truncated, empty, unexpected or of another cluster
-    Undecryptable,  ///< no installed key opens it, and plaintext is not accepted
+    BadLabel,       ///< The label is truncated, empty, unexpected or different.
+    Undecryptable,  ///< No installed key decrypts it, and plaintext is not accepted.
     BadCrc,
-    BadCompound,  ///< truncated; the parts before the damage are delivered
-    BadCompress,  ///< unknown algorithm, damaged stream, or larger than the cap
-    TooDeep,      ///< wrapped more often than kMaxUnwrapDepth
-    UnknownType,  ///< a type that has no business in a packet here
-    Undecodable,  ///< reported by the receiver of the message, not by the codec
+    BadCompound,  ///< Truncated. The preceding parts are still delivered.
+    BadCompress,  ///< Unknown algorithm, corrupt data or output above the limit.
+    TooDeep,      ///< Nested deeper than kMaxUnwrapDepth.
+    UnknownType,  ///< The message type is not valid at this position in a packet.
+    Undecodable,  ///< Reported by the message handler, not by the codec.
 };
 const char* packetFaultName(PacketFault fault);
 
 class PacketSink {
 public:
     virtual ~PacketSink() = default;
-    /// One message without its type byte; borrowed for the call. Ping, indirect ping, ack, nack,
-    /// suspect, alive, dead and user only.
+    /// Receives a ping, indirect ping, ack, nack, suspect, alive, dead or user message, without its
+    /// type byte. `body` is valid only during the call.
     virtual void message(MessageType type, base::BytesView body) = 0;
-    /// Messages, each with its type byte, that are about to come one after the other: an occasion
-    /// to fetch what they need side by side. Borrowed until it is called again, with nothing, after
-    /// the last of them.
+    /// Announces the messages (with type bytes) that are about to be delivered, so that the sink
+    /// can prefetch data for them. The span is valid until the call with an empty span that follows
+    /// the last message.
     virtual void prefetchMessages(std::span<const base::BytesView> messages) {
         static_cast<void>(messages);
     }
@@ -44,11 +44,11 @@ public:
                        base::BytesView bytes) = 0;
 };
 
-/// Peels datagrams: label, encryption, checksum, compression, compound (protocol.md 2.1). Holds its
-/// buffers, so that nothing is allocated for a packet once they have grown. Never throws.
+/// Decodes packets layer by layer: label, encryption, checksum, compression, compound (protocol.md
+/// 2.1). Reuses its buffers, so it does not allocate in steady state. Never throws.
 class PacketDecoder {
 public:
-    /// A datagram that inflates to more than `maxInflated` bytes is dropped from there on.
+    /// Once a packet has decompressed to `maxInflated` bytes, the rest of it is dropped.
     explicit PacketDecoder(std::size_t maxInflated = kMaxInflatedPacket)
         : m_maxInflated(maxInflated) {}
 
@@ -62,27 +62,28 @@ private:
 
     const std::size_t m_maxInflated;
     base::Bytes m_plain;
-    // One of each per level of wrapping: a level is done with its buffer before a sibling uses it.
+    // One buffer per nesting level. Sibling messages reuse it in turn.
     std::array<base::Bytes, kMaxUnwrapDepth> m_inflated;
     std::array<std::vector<base::BytesView>, kMaxUnwrapDepth> m_parts;
-    /// Written by decompression for the datagram in hand, damaged parts included.
+    /// Bytes decompressed for the current packet, including corrupt parts.
     std::size_t m_inflatedTotal = 0;
-    /// Of all compounds of the datagram in hand; one that would pass kMaxPacketMessages is dropped.
+    /// Compound parts in the current packet. A compound that would exceed kMaxPacketMessages is
+    /// dropped.
     std::size_t m_partsTotal = 0;
     Scratch m_scratch;
 };
 
 struct PacketOptions {
     bool compress = true;
-    /// Only towards peers whose pMax is at least 5.
+    /// Adds a checksum. Enable only for peers whose pMax is at least 5.
     bool crc = false;
-    /// Nonce of the encrypted block; unused without encryption.
+    /// Nonce for the encrypted block. Unused without encryption.
     Nonce nonce{};
 };
 
-/// One datagram out of at most kMaxCompoundPartsSent messages, each with its type byte; empty when
-/// there is none. What is beyond that number, or no compound can carry, is left out. `storage` is
-/// written over and may be returned: the bytes of a datagram that nobody needs any more.
+/// Encodes up to kMaxCompoundPartsSent messages, each with its type byte, as one packet. Skips
+/// excess messages and those that a compound cannot carry. Returns empty bytes if there are no
+/// messages. `storage` is an optional buffer to reuse for the result.
 base::Bytes encodePacket(std::span<const base::BytesView> messages, const Security& security,
                          const PacketOptions& options, base::Bytes storage = {});
 

@@ -10,24 +10,25 @@
 
 namespace swimscope::wire {
 
-/// Reads the body of a push/pull (see StreamDecoder::partialPushPull) one node after the other, as
-/// far as it goes. Believes no count: it costs what is there.
+/// Reads the nodes of a possibly truncated push/pull body one at a time (see
+/// StreamDecoder::partialPushPull()). Does not trust the declared counts, so its cost depends only
+/// on the input size.
 class PushPullReader {
 public:
-    /// `body` is borrowed, and so is everything that is read.
+    /// `body` must outlive the reader and all values read from it.
     explicit PushPullReader(base::BytesView body);
 
-    /// False when not even the header is whole; nothing else is there then.
+    /// Returns false if the header is incomplete, in which case nothing else can be read.
     bool hasHeader() const { return m_header.has_value(); }
-    /// As it came, whatever it claims.
+    /// Returns the header as received, without validation.
     const PushPullHeader& header() const { return *m_header; }
 
-    /// The next whole node; its borrowed fields live until the next call. Nothing when the last one
-    /// was read, and at a cut or at damage.
+    /// Returns the next complete node, whose views are valid until the next call. Returns nullopt
+    /// at the end, or if the input is truncated or corrupt.
     std::optional<PushNodeState> next();
-    /// Nodes announced and not read so far.
+    /// Returns the number of nodes that the header declares but that have not been read.
     std::size_t missing() const { return m_missing; }
-    /// What of the user state is there; only behind the last node.
+    /// Returns the available part of the user state. Empty until all nodes have been read.
     base::BytesView userState() const;
     bool isUserStateComplete() const;
 

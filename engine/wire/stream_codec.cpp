@@ -23,7 +23,8 @@ bool isOutOfRange(std::int64_t value, std::size_t limit) {
     return value < 0 || static_cast<std::uint64_t>(value) > limit;
 }
 
-/// Beside memberlist's own LZW, which is 0: what Loki, Mimir, Tempo and Cortex can be told to use.
+/// Algorithm ID of Snappy, which Loki, Mimir, Tempo and Cortex can be configured to use.
+/// memberlist's LZW is 0.
 constexpr std::uint8_t kSnappy = 1;
 
 LzwResult inflateMessage(const Compress& compress, base::Bytes& out) {
@@ -88,8 +89,8 @@ base::BytesView StreamDecoder::partialPushPull() {
                : base::BytesView();
 }
 
-/// Opens a compress message that was cut or is damaged as far as it goes. Its usual form is looked
-/// for, a map: everybody writes that.
+/// Decompresses as much as possible of a truncated or corrupt compress message. Supports only the
+/// map form, which all known encoders write.
 void StreamDecoder::inflatePartial() {
     MsgpackReader reader(base::BytesView(*m_layer).subspan(m_bodyStart));
     MsgpackReader::StructForm form{};
@@ -168,7 +169,8 @@ StreamDecoder::Progress StreamDecoder::fail(StreamFault fault, base::LocalizedTe
     return m_progress;
 }
 
-/// A layer that came whole (decrypted or inflated) will not get longer.
+/// Waits for more input, or fails if the current layer was decrypted or decompressed and cannot
+/// grow.
 StreamDecoder::Progress StreamDecoder::needMore() {
     return m_complete ? fail(Fault::Truncated, phrase("the message is shorter than it says"))
                       : Progress::NeedMore;
@@ -305,11 +307,11 @@ StreamDecoder::Progress StreamDecoder::readCompressed() {
     return Progress::NeedMore;
 }
 
-/// Moves over one value after the other. Only lengths are looked at, because borrowed fields would
-/// not survive the growing of the buffer; the header alone is decoded, for its counts.
+/// Scans one value at a time. Only the header is decoded, for its counts, because views into the
+/// buffer would be invalidated when it grows.
 StreamDecoder::Progress StreamDecoder::readValue() {
     if (m_complete && m_headerDone) {
-        // Nothing can be added any more, so finish() reads the values themselves, in one pass.
+        // The buffer is complete, so finish() can decode the values in a single pass.
         return finish();
     }
     switch (m_scanner.advance(rest())) {

@@ -25,66 +25,68 @@ struct UserMessage {
     base::BytesView bytes;
 };
 
-/// What one direction of one stream carried; borrowed from the decoder that produced it.
+/// The message carried in one direction of a stream. Its views point into the decoder that produced
+/// it.
 using StreamMessage = std::variant<Ping, Ack, PushPull, UserMessage, Err>;
 
-/// Why a stream is not readable (protocol.md 2.4).
+/// Reason why a stream could not be decoded (protocol.md 2.4).
 enum class StreamFault {
-    BadLabel,             ///< closed without answer
-    Undecryptable,        ///< no installed key opens it; "wrong key"
-    NotEncrypted,         ///< we require encryption
-    EncryptedWithoutKey,  ///< the peer encrypts and we have no key
+    BadLabel,             ///< The stream is closed without a response.
+    Undecryptable,        ///< No installed key decrypts it (wrong key).
+    NotEncrypted,         ///< The stream is plaintext, but encryption is required.
+    EncryptedWithoutKey,  ///< The stream is encrypted, but no key is installed.
     BadCompress,
-    BadMessage,   ///< undecodable header, node or ping
-    UnknownType,  ///< closed without answer
+    BadMessage,   ///< Undecodable header, node or ping.
+    UnknownType,  ///< The stream is closed without a response.
     TooLarge,
-    Truncated,  ///< the peer closed in the middle; also before the first byte
+    Truncated,  ///< The peer closed before sending a complete message.
 };
 
-/// Incremental reader of one direction of one stream: label, encryption, compression, body
-/// (protocol.md 2.4). Feed it what arrives; it never throws and allocates no more than arrived
-/// (inflating is capped by kMaxInflated). It is one class because every byte moves one state on.
+/// Incremental decoder for one direction of a stream: label, encryption, compression and body
+/// (protocol.md 2.4). Never throws, and allocates only in proportion to the input (decompression is
+/// capped by kMaxInflated). Kept as one class because all input advances a single state machine.
 class StreamDecoder {
 public:
-    /// Which end of the connection reads: only the dialling side ever writes a label header.
+    /// The end of the connection that is reading. Only the dialing side writes a label header.
     enum class Role { Acceptor, Dialer };
     enum class Progress { NeedMore, Done, Failed };
-    /// What becomes of a push/pull's nodes and state: taken apart when all are there, or left to a
-    /// PushPullReader, which reads what is there, whole or not, one node at a time.
+    /// How the nodes and user state of a push/pull are parsed. Eager parses them once the message
+    /// is complete. Deferred leaves them to a PushPullReader, which also handles truncated
+    /// messages.
     enum class NodeParsing { Eager, Deferred };
 
-    /// `security` is borrowed for the life of the decoder.
+    /// `security` must outlive the decoder.
     StreamDecoder(const Security& security, Role role, NodeParsing nodes = NodeParsing::Eager);
-    // Borrowed views point into the decoder.
+    // Not copyable, because decoded views point into the decoder.
     StreamDecoder(const StreamDecoder&) = delete;
     StreamDecoder& operator=(const StreamDecoder&) = delete;
 
     Progress feed(base::BytesView bytes);
-    /// The peer has closed its side: what is still missing will not come.
+    /// Signals that the peer has closed its side. An incomplete message fails as Truncated.
     Progress endOfInput();
 
-    /// After Done.
+    /// Returns the decoded message. Valid after Progress::Done.
     const StreamMessage& message() const { return m_message; }
-    /// After Failed.
+    /// Returns the cause of the failure. Valid after Progress::Failed.
     StreamFault fault() const { return m_fault; }
     const base::LocalizedText& reason() const { return m_reason; }
-    /// True when protocol.md 2.4 wants an err answer for this fault.
+    /// Returns true if protocol.md 2.4 requires an err response for this fault.
     bool needsErrResponse() const;
-    /// What the stream carries, as soon as the layers around it are open; it may not be whole yet.
+    /// Returns the message type once the outer layers are decoded, even if the body is incomplete.
     std::optional<MessageType> type() const;
-    /// A push/pull behind its type byte, as far as it came and its layers can be opened: after a
-    /// failure too, and of a compressed one the front that can be inflated. Empty when it is none.
-    /// Feed nothing afterwards. Borrowed from the decoder.
+    /// Returns the decodable part of a push/pull body, without its type byte. Works after a failure
+    /// and on truncated compressed data. Returns an empty view for other messages. The view points
+    /// into the decoder; do not call feed() afterward.
     base::BytesView partialPushPull();
-    /// Bytes taken in so far.
+    /// Returns the number of bytes received so far.
     std::size_t received() const { return m_input.size(); }
-    /// Which key of the ring opened it, from 0; nothing when it came in the clear.
+    /// Returns the keyring index of the key that decrypted the stream, or nullopt for plaintext.
     std::optional<std::size_t> keyIndex() const { return m_keyIndex; }
-    /// True when the body came compressed (and was inflated).
+    /// Returns true if the body was compressed.
     bool wasCompressed() const { return m_layer == &m_inflated; }
 
 private:
-    /// Where the reader stands; each step needs what the one before found.
+    /// Decoding stages, in order.
     enum class Step { Label, FirstType, Block, Compressed, BodyType, Value, Tail };
 
     Progress advance();
@@ -104,7 +106,7 @@ private:
     template <typename T>
     Progress finishSingle(base::Result<T> decoded);
 
-    /// The bytes of the present layer from m_offset on.
+    /// Returns the bytes of the current layer from m_offset onward.
     base::BytesView rest() const;
     bool mayCarry(MessageType type) const;
 
@@ -114,12 +116,12 @@ private:
     Step m_step = Step::Label;
     Progress m_progress = Progress::NeedMore;
     std::optional<std::size_t> m_keyIndex;
-    /// True when the body is in m_plain or m_inflated and can not grow any more.
+    /// True if the body is in m_plain or m_inflated and therefore cannot grow.
     bool m_complete = false;
     base::Bytes m_input;
     base::Bytes m_plain;
     base::Bytes m_inflated;
-    /// The buffer of the present layer.
+    /// The buffer of the current layer.
     const base::Bytes* m_layer = &m_input;
     std::size_t m_offset = 0;
     std::size_t m_blockLength = 0;
@@ -137,18 +139,19 @@ private:
     base::LocalizedText m_reason;
 };
 
-/// One direction of a stream as it goes on the wire: [compress] [encrypt]; `message` starts with
-/// its type byte and holds everything (header, nodes, user state). The dialling side writes
-/// encodeLabelHeader() before it.
+/// Encodes one direction of a stream, with optional compression and encryption. `message` is the
+/// complete message, starting with its type byte. The dialing side must write encodeLabelHeader()
+/// first.
 base::Bytes encodeStream(base::BytesView message, const Security& security, bool compress,
                          const Nonce& nonce);
-/// Its two steps, for who sends the same message often: the first one costs ten times the second.
+/// The two steps of encodeStream(), for callers that send one message repeatedly. Compression costs
+/// about ten times as much as encryption.
 base::Bytes compressStream(base::BytesView message);
 base::Bytes sealStream(base::Bytes message, const Security& security, const Nonce& nonce);
-/// f4, length, label; empty without a label.
+/// Returns the label header (0xf4, length, label), or empty bytes without a label.
 base::Bytes encodeLabelHeader(const Security& security);
 
-/// A whole push/pull message: header, nodes, user state.
+/// Encodes a complete push/pull message: header, nodes and user state.
 base::Bytes encodePushPull(bool join, std::span<const PushNodeState> nodes,
                            base::BytesView userState);
 base::Bytes encodeUserStream(base::BytesView bytes);

@@ -9,10 +9,10 @@
 namespace swimscope::wire {
 
 inline constexpr auto kEncryptByte = static_cast<std::uint8_t>(MessageType::Encrypt);
-/// Type byte and block length before the encrypted block of a stream.
+/// Size of the type byte and length field that precede the encrypted block of a stream.
 inline constexpr std::size_t kEncryptStreamHeader = 5;
 
-/// What an encrypted stream authenticates besides its text: type byte, length, label.
+/// Returns the additional authenticated data of an encrypted stream: type byte, length and label.
 inline base::Bytes streamAad(base::BytesView header, const Security& security) {
     base::Bytes aad = base::toBytes(header);
     aad.insert(aad.end(), security.label.begin(), security.label.end());

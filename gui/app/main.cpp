@@ -38,7 +38,8 @@ constexpr int kExitBadOptions = 2;
 /// Qt, GLib and the display libraries abort or misreport the cause if they lack file descriptors.
 constexpr std::size_t kStartupDescriptors = 24;
 
-/// `-style` on the command line is the person's choice; Qt removes it from the arguments.
+/// Returns true if the user chose a Qt style. Must run before QApplication removes `-style` from
+/// the arguments.
 bool styleWasChosen(int argc, char** argv) {
     for (int i = 1; i < argc; ++i) {
         const QByteArray argument(argv[i]);
@@ -49,8 +50,8 @@ bool styleWasChosen(int argc, char** argv) {
     return qEnvironmentVariableIsSet("QT_STYLE_OVERRIDE");
 }
 
-/// The X11 platform takes "--name VALUE" away for its window class; ours reaches the parser under
-/// its other spelling.
+/// Rewrites --name to its alias --node-name, because Qt's X11 plugin would consume "--name VALUE"
+/// for the window class.
 std::vector<char*> rewriteNameOption(int argc, char** argv) {
     static char nodeName[] = "--node-name";
     std::vector<char*> arguments(argv, argv + argc);
@@ -63,8 +64,9 @@ std::vector<char*> rewriteNameOption(int argc, char** argv) {
     return arguments;
 }
 
-/// --help and --version are for terminals too, which may have no screen for a QApplication. Options
-/// of Qt's own are not known here: beside them a QApplication reads the rest.
+/// Handles --help and --version without a QApplication, so that they work without a display.
+/// Returns false if neither was given, or if Qt's own options are present and need a QApplication
+/// to parse them.
 bool printHelpOrVersion(int argc, char** argv) {
     const bool requested = std::any_of(argv, argv + argc, [](std::string_view argument) {
         return argument == "-h" || argument == "--help" || argument == "-v" ||
@@ -79,7 +81,8 @@ bool printHelpOrVersion(int argc, char** argv) {
     return !text.isEmpty();
 }
 
-/// While the QApplication is made. Without a display Qt would abort, and advise a new installation.
+/// Message handler used while the QApplication is constructed. Without a display, Qt would abort
+/// and suggest reinstalling the application.
 void explainNoDisplay(QtMsgType type, const QMessageLogContext&, const QString& message) {
     if (type != QtFatalMsg) {
         std::fprintf(stderr, "%s\n", qPrintable(message));
@@ -105,8 +108,8 @@ QString findProfileId(const ProfileStore& profiles, const QString& name) {
     return {};
 }
 
-/// While the window has a session. Qt ends the process where it stands when the X server is gone (a
-/// remote connection was closed, somebody logged out), and the cluster would see us fail.
+/// Session to end from the atexit handler. Qt exits immediately when the X server connection is
+/// lost, for example at logout, and peers would otherwise mark the local node as failed.
 SessionBridge* sessionAtExit = nullptr;
 
 void leaveAtExit() {
@@ -115,8 +118,8 @@ void leaveAtExit() {
     }
 }
 
-/// Qt works out the style sheet's rules for the widgets of all pages, and keeps over 10 kB for
-/// each, though one page is shown. What is needed again it works out again.
+/// Frees Qt's style sheet cache, which takes over 10 kB for each widget of every page although only
+/// one page is visible. Qt recomputes the rules on demand.
 void clearStyleSheetCache() {
     QApplication::style()->unpolish(qApp);
     QApplication::style()->polish(qApp);
@@ -155,7 +158,8 @@ int run(const StartOptions& options) {
         ScreenshotTour::captureWelcomeScreen(window, options.screenshotDirectory);
     }
     if (!profileId.isEmpty()) {
-        // It may ask, and a signal or the tour has to end the program meanwhile.
+        // Defer to the event loop, because this may open a dialog during which a signal or the
+        // screenshot tour must be able to quit.
         QTimer::singleShot(0, &window,
                            [&] { window.startProfile(profileId, options.profileKeys); });
     }

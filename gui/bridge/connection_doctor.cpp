@@ -12,11 +12,11 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kDrainIntervalMs = 50;
-/// More seeds than these tell nothing new about a cluster.
+/// Checking more seeds than this adds no information about the cluster.
 constexpr std::size_t kMaxCheckedSeeds = 8;
 
 poller::CheckEndpoint makeCheckCommand(const std::string& seed, bool joins) {
-    // A member's seed may name who is expected there: NAME/HOST:PORT.
+    // A seed may include the expected node name: NAME/HOST:PORT.
     const auto slash = seed.find('/');
     return slash == std::string::npos
                ? poller::CheckEndpoint{seed, {}, joins}
@@ -40,13 +40,13 @@ QString ConnectionDoctor::check(const ConnectionSettings& settings) {
     }
     session::LiveSettings liveSettings = *mapped;
     liveSettings.mode = AccessMode::ObserveTcp;
-    // The port of a session that runs beside this is taken, and a test announces no address.
+    // A running session may already use the configured port, and a check advertises no address.
     liveSettings.bind.clear();
     if (!std::exchange(liveSettings.advertise, {}).empty()) {
-        // Who has a way in of its own has it for the port of its node alone.
+        // An advertised address forwards only the node's own port, so skip the inbound check.
         liveSettings.tunePoller = [](poller::PollerOptions& options) { options.self.reset(); };
     }
-    // What is known of the cluster is kept by the session that runs beside this.
+    // The state files belong to the main session, so the check must not write them.
     liveSettings.stateFile.clear();
     liveSettings.unackedLeaveDir.clear();
     liveSettings.autoStart = false;

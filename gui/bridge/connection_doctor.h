@@ -12,8 +12,8 @@
 
 namespace swimscope::gui {
 
-/// Finds out whether a contact would work and if not, why: reads from each seed and joins nothing.
-/// One examination at a time; a new one ends the old. GUI thread only.
+/// Tests the connection settings against each seed without joining, and diagnoses any failure.
+/// Starting a check cancels the previous one. GUI thread only.
 class ConnectionDoctor final : public QObject {
     Q_OBJECT
 
@@ -21,16 +21,17 @@ public:
     explicit ConnectionDoctor(QObject* parent = nullptr);
     ~ConnectionDoctor() override;
 
-    /// An error is one sentence, and nothing has begun then.
+    /// Starts checking the seeds in `settings`. Returns an error message if the check cannot start,
+    /// otherwise an empty string.
     QString check(const ConnectionSettings& settings);
-    /// Nothing is said any more about what is under way.
+    /// Cancels the running check. No further signals are emitted for it.
     void cancel();
     bool isBusy() const { return m_session != nullptr; }
 
 Q_SIGNALS:
-    /// `done` of `all` seeds have been examined.
+    /// Emitted when `done` of `total` seeds have been checked.
     void progress(int done, int total);
-    /// One for each seed, in their order.
+    /// Emitted with one diagnosis per seed, in seed order.
     void finished(const diagnosis::EndpointDiagnoses& findings);
 
 private:
@@ -39,7 +40,7 @@ private:
     QTimer m_timer;
     std::unique_ptr<session::Session> m_session;
     events::EventBatch m_batch;
-    /// The place of each seed under way by the command that asks.
+    /// Maps the ID of each pending command to the index of its seed.
     std::map<swim::CommandId, std::size_t> m_seedIndexes;
     diagnosis::EndpointDiagnoses m_diagnoses;
     int m_pendingCount = 0;

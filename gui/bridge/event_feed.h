@@ -8,21 +8,21 @@
 
 namespace swimscope::gui {
 
-/// What a session has reported, on its way to the models: a slice for each turn of the event loop,
-/// so that a flood leaves keys, painting and signals their turns. What waits behind it stays in the
-/// session's mailbox, which is bounded and says when it lost something.
+/// Buffers session events and passes them to the models in slices, one per event loop iteration, so
+/// that a flood does not block input and painting. Further events wait in the session's queue,
+/// which is bounded and reports dropped events.
 class EventFeed {
 public:
-    /// Some hundredths of a second's work for the models. Of smaller ones painting what is shown of
-    /// each would take most of the time.
+    /// Events per slice, a few tens of milliseconds of work for the models. With smaller slices,
+    /// repainting would dominate.
     static constexpr std::size_t kSliceSize = 2000;
 
-    /// Adds what the session has reported since the last call.
+    /// Appends the events that the session has produced since the last call.
     void fill(session::Session& session);
     bool isEmpty() const { return m_next == m_records.size(); }
-    /// The session has said its last word, which may still wait here.
+    /// Returns true if the session's final event has been received. It may still be buffered.
     bool hasEnded() const { return m_ended; }
-    /// The next of them, in order.
+    /// Removes and returns up to kSliceSize of the oldest events.
     std::vector<events::EventRecord> takeSlice();
     void clear() { *this = EventFeed(); }
 

@@ -11,7 +11,7 @@ namespace swimscope::gui {
 
 namespace {
 
-/// As often as the lab makes pictures, and a screen shows them.
+/// Matches the lab's frame rate and a typical display refresh rate.
 constexpr int kFrameMilliseconds = 16;
 
 }  // namespace
@@ -57,7 +57,7 @@ void LabBridge::handleResult(const swim::CommandResult& result) {
 
 void LabBridge::save() {
     submit(sim::SaveRun{[self = QPointer<LabBridge>(this)](const std::string& text) {
-        // On the engine thread, which ends before this does.
+        // Runs on the engine thread, which stops before this object is destroyed.
         QMetaObject::invokeMethod(
             self.data(),
             [self, bytes = QByteArray::fromStdString(text)] { Q_EMIT self->saved(bytes); },

@@ -9,21 +9,23 @@
 
 namespace swimscope::gui {
 
-/// Between a lab and its model: shows its pictures, carries out requests, and tells what could not
-/// be done. GUI thread only; the lab belongs to whoever attached it and outlives the attachment.
+/// Connects a lab to its LabModel. It forwards frames to the model, submits the model's requests
+/// and reports failed ones. GUI thread only. The caller owns the lab and must keep it alive while
+/// attached.
 class LabBridge final : public QObject {
     Q_OBJECT
 
 public:
     explicit LabBridge(LabModel& model, QObject* parent = nullptr);
     void attach(session::Lab& lab);
-    /// The lab is over; its last picture stays.
+    /// Detaches the lab. The model keeps the last frame.
     void detach();
-    /// Nor does that.
+    /// Detaches the lab and clears the model.
     void reset();
-    /// Outcomes of requests are among those of the session.
+    /// Handles a command result from the session. Results of commands that this bridge did not
+    /// submit are ignored.
     void handleResult(const swim::CommandResult& result);
-    /// Asks for the run as text; `saved` answers on this thread.
+    /// Requests the current run as text. saved() delivers it on the GUI thread.
     void save();
 
 Q_SIGNALS:

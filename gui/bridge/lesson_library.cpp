@@ -10,7 +10,7 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Of one person's folder, and of one file there: far beyond what anybody writes.
+/// Generous limits on the number of user lessons and the size of each file.
 constexpr int kMaxUserLessons = 200;
 constexpr qint64 kMaxLessonBytes = 1 << 20;
 
@@ -74,7 +74,8 @@ void LessonLibrary::reload() {
     }
 }
 
-/// Editors often replace a file instead of writing into it, which ends the watching of it.
+/// Adds any missing watches. Editors often replace a file instead of modifying it, which removes
+/// its watch.
 void LessonLibrary::watchFiles() {
     QStringList paths;
     if (QFileInfo(m_userFolder).isDir()) {

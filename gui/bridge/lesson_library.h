@@ -11,33 +11,33 @@
 namespace swimscope::gui {
 
 struct Lesson {
-    /// By language; the file's name where the script has no title or cannot be read.
+    /// The title in each language. Falls back to the file name if the script has no title or cannot
+    /// be parsed.
     sim::Translations title;
-    /// As a person wrote it; a script with mistakes is there too, and says so when it is opened.
+    /// The raw script. Invalid scripts are listed too and report their errors when opened.
     QByteArray script;
-    /// Of a person's own folder.
+    /// True if the lesson comes from the user's folder.
     bool isUserLesson = false;
 };
 
-/// The lessons that come with the program, in teaching order, and those that a person keeps in a
-/// folder of their own, by the names of the files. GUI thread only.
+/// Lists the built-in lessons in teaching order, followed by the user's lessons sorted by file
+/// name. GUI thread only.
 class LessonLibrary final : public QObject {
     Q_OBJECT
 
 public:
-    /// The folder need not exist yet; an empty name stands for none.
+    /// `userFolder` does not have to exist yet. An empty path disables user lessons.
     explicit LessonLibrary(const QString& userFolder, QObject* parent = nullptr);
 
     const std::vector<Lesson>& lessons() const { return m_lessons; }
     const QString& userFolder() const { return m_userFolder; }
-    /// Makes the folder where it is missing, so that something can be put there; false when the
-    /// system refuses.
+    /// Creates the user folder if it does not exist. Returns false on failure.
     bool createUserFolder();
-    /// `lessons` below the folder of this program's settings.
+    /// Returns the `lessons` subfolder of the application's configuration folder.
     static QString defaultFolder();
 
 Q_SIGNALS:
-    /// A lesson came, went or was edited.
+    /// Emitted when a lesson is added, removed or edited.
     void changed();
 
 private:

@@ -13,7 +13,7 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kMetaChars = 80;
-/// A longer name pushes nothing aside in other lines.
+/// A longer value overflows its column instead of widening it for all rows.
 constexpr qsizetype kMaxColumnWidth = 64;
 
 struct Listing {

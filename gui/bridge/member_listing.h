@@ -7,8 +7,8 @@
 
 namespace swimscope::gui {
 
-/// The members command's answer: a line each, sorted by name, columns aligned for a fixed-width
-/// font.
+/// Formats the output of the `members` command: one line per member, sorted by name, with columns
+/// aligned for a monospace font.
 QString formatMemberList(const std::vector<swim::Member>& members);
 
 }  // namespace swimscope::gui

@@ -16,13 +16,14 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Twenty looks a second: quick enough for the eye, and the cost does not grow with the traffic.
+/// 20 updates per second look smooth, and the cost is independent of the traffic.
 constexpr int kDrainMilliseconds = 50;
 
-/// Longer than the engine's own ceiling for a polite exit; shorter than a person's patience.
+/// Slightly longer than the engine's own timeout for a graceful leave.
 constexpr int kLeaveMilliseconds = 7000;
 
-/// A typed name may be one that the screen had to write with escapes.
+/// Unescapes the node name in a console command. The user may have typed the escaped form that the
+/// GUI displays.
 void unescapeNodeName(session::SessionCommand& command) {
     std::visit(
         [](auto& which) {
@@ -33,7 +34,8 @@ void unescapeNodeName(session::SessionCommand& command) {
         command);
 }
 
-/// Everything that can be said before a session is started; empty when it can be tried.
+/// Checks `settings` without starting a session. Returns an error message, or an empty string if
+/// they are valid.
 QString validateSettings(const ConnectionSettings& settings) {
     if (settings.lab) {
         const auto mapped = toLabSettings(*settings.lab);
@@ -49,7 +51,7 @@ QString validateSettings(const ConnectionSettings& settings) {
     return checked ? QString() : engineText(checked.error().phrase());
 }
 
-/// Nothing to wake: the timer looks by itself, and a busy engine then costs no more than a calm
+/// No wake-up is needed. The timer polls for events, so a busy engine costs no more than an idle
 /// one.
 void noWakeUp() {}
 
@@ -136,7 +138,7 @@ bool SessionBridge::isRunning() const {
 }
 
 QString SessionBridge::start(const ConnectionSettings& settings) {
-    // Nobody shall lose a running session to a slip of the pen.
+    // Validate first, so that a typo does not end the running session.
     if (QString error = validateSettings(settings); !error.isEmpty()) {
         return error;
     }
@@ -183,7 +185,7 @@ void SessionBridge::stop() {
     }
     fillFeed();
     if (m_feed.hasEnded()) {
-        // By itself.
+        // The session has already ended by itself.
         shutdownAsync();
         return;
     }
@@ -195,7 +197,7 @@ void SessionBridge::stop() {
     m_leaving = true;
     m_status.setLeaving();
     if (!member) {
-        // Nobody has to be told, so nothing is waited for.
+        // The local node is not a cluster member, so there is no leave to wait for.
         shutdownAsync();
         return;
     }
@@ -222,7 +224,7 @@ void SessionBridge::ping(const QString& node) {
 }
 
 void SessionBridge::pollNow() {
-    // A sweep without seeds is the session's own: from its seeds, and on in its interval.
+    // Without seeds, the command uses the session's own seeds and keeps its interval.
     submit(session::SessionCommand{poller::PollerCommand{poller::PollCluster{}}});
 }
 
@@ -249,7 +251,7 @@ void SessionBridge::submitLine(const QString& line) {
     m_console.add(ConsoleModel::Input, line);
     const auto parsed = session::parseConsoleLine(line.toStdString());
     if (!parsed) {
-        // The sentence about a wrong word shows the word.
+        // The parse error quotes the input, which may contain a key.
         m_console.add(ConsoleModel::Failure,
                       ConsoleModel::containsSecret(line)
                           ? tr("Not understood; help shows how keys are changed")
@@ -309,7 +311,7 @@ swim::CommandId SessionBridge::submit(session::SessionCommand command) {
 }
 
 void SessionBridge::drain() {
-    // What comes while we leave is awaited: the end is among it.
+    // While leaving, fetch even with a backlog, so the session's final event is seen promptly.
     if (m_feed.isEmpty() || m_leaving) {
         fillFeed();
     }
@@ -410,13 +412,13 @@ void SessionBridge::finishIfDrained() {
     m_timer.stop();
     m_messages.abandonPending();
     m_connectivity.abortMeasurement();
-    // A session that ended by itself has already said why.
+    // A session that ended by itself has already reported the reason.
     if (m_status.phase() != SessionStatus::Phase::Ended) {
         m_status.setEnded({});
     }
     m_findings.markEnded();
     Q_EMIT stopped();
-    // A slot may have started something already.
+    // A slot connected to stopped() may already have started a session.
     if (!m_pendingSettings || !isIdle()) {
         return;
     }

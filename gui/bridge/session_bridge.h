@@ -29,15 +29,15 @@
 
 namespace swimscope::gui {
 
-/// The window's session with a cluster (a lab has `LabBridge`): starts and ends it, hands its
-/// reports to the models, a slice for each turn of the event loop, and turns the views' requests
-/// into commands. GUI thread only. It is one class because the window's thread meets the session's
-/// at one place.
+/// Connects the GUI to a session (see also `LabBridge`). It starts and stops the session, delivers
+/// its events to the models in slices, and turns requests from the views into commands. GUI thread
+/// only. Kept as one class because it is the single point where the GUI thread and the session
+/// thread meet.
 class SessionBridge final : public QObject {
     Q_OBJECT
 
 public:
-    /// Makes a session that runs, or says in one sentence why there is none.
+    /// Creates and starts a session, or returns an error.
     using SessionFactory =
         std::function<base::Result<std::unique_ptr<session::Session>>(const ConnectionSettings&)>;
 
@@ -57,47 +57,49 @@ public:
     LabBridge& labBridge() { return m_labBridge; }
 
     bool isRunning() const;
-    /// There is no session, and none that is still ending.
+    /// Returns true if no session is running or shutting down.
     bool isIdle() const { return !m_session && !m_shutdownThread.joinable(); }
-    /// Ends a running session, once the new settings are found usable: it may hold the same port,
-    /// so the new one then starts when the old one is gone, and a failure to start shows in the
-    /// status. An error is one sentence; empty when the session runs or waits to.
+    /// Validates `settings` and starts a session. A running session is stopped first, because it
+    /// may use the same port. The new one then starts asynchronously, and a failure appears in the
+    /// status. Returns an error message, or an empty string if the session has started or is
+    /// pending.
     QString start(const ConnectionSettings& settings);
-    /// Leaves politely in the background; `gone` follows, and `stopped` once its reports have been
-    /// shown to the last.
+    /// Leaves gracefully in the background. Emits sessionDestroyed(), and then stopped() once all
+    /// events have reached the models.
     void stop();
-    /// Leaves at once, without showing anything any more; returns when that is done.
+    /// Ends the session and discards its pending events. Blocks until the session is destroyed.
     void shutdown();
 
     void send(const OutgoingMessage& message);
     void ping(const QString& node);
-    /// Watching sessions: peeks at everybody once.
+    /// Polls all nodes once. Applies to Observe mode.
     void pollNow();
-    /// Raises or lowers what may be sent while the session runs; a member asks its seeds once more.
+    /// Changes the access mode of the running session. In Join mode, this contacts the seeds again.
     void setAccessMode(AccessMode mode);
     /// Sets or clears the acknowledgment of dead nodes.
     void acknowledge(const QStringList& nodes, bool acknowledged);
-    /// Brings a node of the demo up again, or kills it without a leave.
+    /// Restarts a demo node, or kills it without a graceful leave.
     void setDemoNodeRunning(const QString& node, bool running);
-    /// One console line; its answers appear in the console model.
+    /// Executes one console line. The output appears in the console model.
     void submitLine(const QString& line);
     ConsoleCompletion complete(const QString& line) const;
 
 Q_SIGNALS:
     void started();
-    /// The session that starts is a lab, and the lab's model is about to hear of it.
+    /// Emitted when the starting session is a lab, just before the lab model is attached.
     void labStarting();
-    /// The session has left and ended. What it said last may still be on its way to the models.
+    /// Emitted when the session has ended and was destroyed. Its last events may not have reached
+    /// the models yet.
     void sessionDestroyed();
     void stopped();
-    /// After a slice of the reports has been given to all models.
+    /// Emitted after a slice of events has been applied to all models.
     void updated();
-    /// "quit" was typed.
+    /// Emitted when the user enters "quit" in the console.
     void quitRequested();
 
 private:
     QString startSession(const ConnectionSettings& settings);
-    /// One turn: takes what has been reported, and shows a slice of it.
+    /// Fetches new events from the session and applies one slice.
     void drain();
     void fillFeed();
     void applyEvents(const std::vector<events::EventRecord>& records);
@@ -105,10 +107,11 @@ private:
     void printResult(const swim::CommandResult& result);
     void runConsoleCommand(session::SessionCommand command);
     swim::CommandId submit(session::SessionCommand command);
-    /// Ends the session on a thread of its own: a polite leave may take seconds.
+    /// Destroys the session on a separate thread, because a graceful leave can take seconds.
     void shutdownAsync();
     void onShutdownFinished();
-    /// Once the session is gone and all it said is shown, or nobody waits for that any more.
+    /// Emits stopped() and starts any pending session. Does nothing until the old session is
+    /// destroyed and its events are applied or no longer needed.
     void finishIfDrained();
 
     NodeTableModel m_nodes;
@@ -121,21 +124,22 @@ private:
     ConnectivityModel m_connectivity;
     LabModel m_lab;
     LabBridge m_labBridge{m_lab};
-    /// Behind the models: it ends before they do.
+    /// Declared after the models, so it is destroyed before them.
     TaskRunner m_tasks;
     QTimer m_timer;
-    /// Ends a leave that never ends.
+    /// Forces the shutdown if a leave takes too long.
     QTimer m_leaveTimer;
     const SessionFactory m_factory;
     std::unique_ptr<session::Session> m_session;
     EventFeed m_feed;
-    /// Commands typed into the console that have not had their final outcome.
+    /// Console commands that are still waiting for their final result.
     std::set<swim::CommandId> m_consoleCommands;
-    /// Since a session began, until `stopped`.
+    /// True from the start of a session until stopped() is emitted.
     bool m_active = false;
-    /// We have asked the session to leave, and it has not ended yet.
+    /// True from stop() until the session ends.
     bool m_leaving = false;
-    /// Somebody typed it, or we asked: asking twice would be answered with a refusal.
+    /// True if a leave was submitted, from the console or by stop(). A second one would be
+    /// rejected.
     bool m_leaveRequested = false;
     std::thread m_shutdownThread;
     std::optional<ConnectionSettings> m_pendingSettings;

@@ -12,7 +12,7 @@ namespace swimscope::gui {
 
 namespace {
 
-/// A killed member is suspect for a few seconds only, even in a small LAN cluster.
+/// Poll often, because a killed node stays suspect for only a few seconds in a small LAN cluster.
 constexpr base::Duration kPollInterval = std::chrono::seconds(1);
 
 struct Mapping {

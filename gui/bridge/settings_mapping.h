@@ -7,14 +7,15 @@
 
 namespace swimscope::gui {
 
-/// What the dialog holds as what a session takes. An error is one sentence about a word that is not
-/// known; addresses and keys are judged by the session itself.
+/// Converts the connection dialog's settings to session settings. Returns an error for an unknown
+/// timing profile. The session validates addresses and keys.
 base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& settings);
-/// Its tags make the others take us for one of their servers, and nobody has confirmed that.
+/// Returns true if the tags would make peers treat the local node as a server and the user has not
+/// confirmed that.
 bool actsAsServer(const ConnectionSettings& settings);
 /// Returns the translated session::catalogWarning(), or an empty string if there is none.
 QString joinWarning(const ConnectionSettings& settings);
-/// And of a lab; the script is judged by the session.
+/// Converts a lab request to lab settings. The session validates the script.
 base::Result<session::LabSettings> toLabSettings(const LabRequest& request);
 
 }  // namespace swimscope::gui

@@ -43,7 +43,7 @@ void TaskRunner::workerLoop() {
             m_tasks.pop_front();
         }
         task.job();
-        // What the job holds is let go here, before anybody else may be the last to hold it.
+        // Release the job's captures on this thread before the completion callback runs.
         task.job = nullptr;
         QMetaObject::invokeMethod(this, std::move(task.done), Qt::QueuedConnection);
     }

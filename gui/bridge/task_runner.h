@@ -11,9 +11,8 @@
 
 namespace swimscope::gui {
 
-/// The one thread beside the GUI's and the engine's: does the models' tasks in the order of
-/// asking. Must live and die on the GUI thread; the task under way is finished first, those that
-/// still wait are dropped.
+/// Runs the models' tasks in FIFO order on one worker thread. Create and destroy it on the GUI
+/// thread. The destructor waits for the running task and drops the queued ones.
 class TaskRunner final : public QObject {
     Q_OBJECT
 
@@ -22,7 +21,8 @@ public:
     ~TaskRunner() override;
 
     void run(std::function<void()> job, std::function<void()> done);
-    /// For a model; this must outlive it or the model ask no more.
+    /// Returns a function with which a model submits tasks. It must not be called after the runner
+    /// is destroyed.
     TaskExecutor tasks();
 
 private:

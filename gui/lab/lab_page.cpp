@@ -31,9 +31,9 @@ namespace {
 
 constexpr int kPageHeaderHeight = 40;
 constexpr int kSideWidth = 320;
-/// A page that is narrower has no room for a side.
+/// Minimum page width at which the side panel is always visible.
 constexpr int kMinWidthForSide = 930;
-/// One that is lower has none for a lesson below the views.
+/// Minimum page height at which the lesson card fits below the views.
 constexpr int kMinHeightForLesson = 560;
 
 }  // namespace
@@ -71,7 +71,7 @@ LabPage::LabPage(LabModel& model, QWidget* parent) : QWidget(parent), m_model(mo
     connect(&model, &LabModel::nodesChanged, this, &LabPage::fillViewpoints);
     connect(&model, &LabModel::frameChanged, this, &LabPage::onFrame);
     connect(&model, &LabModel::requestFailed, this, &LabPage::showError);
-    // Whatever is tried next, the last refusal is of the past.
+    // Any new command makes the previous error message obsolete.
     connect(&model, &LabModel::requested, this, [this] { showError({}); });
     onLanguageChange(*this, [this] {
         showError({});
@@ -93,21 +93,21 @@ void LabPage::makeSidePanel() {
     for (QWidget* part : std::initializer_list<QWidget*>{m_lessonSide, m_node, message}) {
         column->addWidget(part, 1);
     }
-    // A click on a message asks for its content, wherever that is.
+    // Clicking a message opens the side panel, even if it was collapsed.
     connect(message, &MessagePanel::opened, this, [this](bool open) {
         m_messageOpen = open;
         m_sideButton->setChecked(open || m_sideButton->isChecked());
         updateLayout();
     });
     connect(&m_model, &LabModel::selectionChanged, this, &LabPage::onSelection);
-    // A lesson that goes on is what people look for.
+    // When the lesson advances, show it again in place of the node details.
     connect(m_lesson, &LessonCard::stepChanged, this, [this] {
         m_nodeOverLesson = false;
         updateLayout();
     });
     connect(&m_lesson->cues(), &LessonCues::viewRequested, this,
             [this](sim::ShowViewCue::View view) {
-                // Beliefs stand on a page of their own.
+                // Member views are shown on a separate page, not in this stack.
                 if (view != sim::ShowViewCue::View::MemberViews) {
                     setView(static_cast<View>(view));
                 }

@@ -17,9 +17,9 @@ class LessonCard;
 class MapView;
 class NodePanel;
 
-/// The lab's page: one of its views with the lesson below, what is selected at the side, the time
-/// bar under all. Composes; each part knows the model by itself. It is one class because what is
-/// open decides what has room beside it.
+/// The Lab page: the current lab view, with the lesson card below it, a details panel beside it and
+/// the time bar at the bottom. Each child widget reads the model directly. Kept as one class
+/// because the open view determines which panels fit beside it.
 class LabPage final : public QWidget {
     Q_OBJECT
 
@@ -29,10 +29,10 @@ public:
     explicit LabPage(LabModel& model, QWidget* parent = nullptr);
     void setView(View view);
     View view() const;
-    /// The view that is shown.
+    /// Returns the widget of the visible view.
     QWidget& currentView() const;
     LessonCard& lesson() const { return *m_lesson; }
-    /// Without the tools that an audience needs not: for a projector.
+    /// Hides the map's editing tools, for use on a projector.
     void setPresentationMode(bool enabled);
 
 protected:
@@ -43,8 +43,9 @@ private:
     void makeViews();
     QWidget* makeView(View view);
     void makeSidePanel();
-    /// Where there is no width the side comes and goes with a button; where there is no height for
-    /// the lesson below the views it stands at the side, and what is selected comes over it.
+    /// Adapts the layout to the page size. On a narrow page a button toggles the side panel. On a
+    /// short page the lesson card moves into the side panel, where node details replace it while a
+    /// node is selected.
     void updateLayout();
     void moveLesson(bool toSide);
     void onSelection();
@@ -59,10 +60,10 @@ private:
     QLabel* m_viewpointLabel;
     QComboBox* m_viewpoint;
     QLabel* m_errorLabel;
-    /// That there is no lab behind the picture any more.
+    /// Notice that the lab has ended and the page shows its last frame.
     QLabel* m_endedLabel;
     QStackedWidget* m_stack;
-    /// Beside the views: what is selected and why.
+    /// Side panel with details of the selected node or message.
     QWidget* m_side;
     QToolButton* m_sideButton;
     QVBoxLayout* m_middle;

@@ -16,7 +16,8 @@ namespace {
 
 constexpr int kMaxDumpBytes = 128;
 
-/// Peers' words are text and nothing else, and both they and the bytes are there to be copied.
+/// Makes the label selectable for copying and forces plain text, because it may show text received
+/// from peers.
 void makeSelectable(QLabel& label) {
     label.setTextFormat(Qt::PlainText);
     label.setWordWrap(true);

@@ -13,20 +13,21 @@ namespace swimscope::gui {
 
 class GlyphLabel;
 
-/// What the doctor says: one sentence, what to do, and below it what that rests on.
+/// Shows the result of a connection diagnosis: a one-sentence summary, advice, and the evidence
+/// below.
 class DiagnosisPanel final : public QFrame {
     Q_OBJECT
 
 public:
     explicit DiagnosisPanel(QWidget* parent = nullptr);
     void showFinding(const diagnosis::EndpointDiagnosis& finding);
-    /// While it is examined: only a sentence.
+    /// Shows only a progress message, while the diagnosis is running.
     void showProgress(const QString& summary);
-    /// What stopped it: only a sentence.
+    /// Shows only the error that aborted the diagnosis.
     void showError(const QString& summary);
-    /// The evidence takes room; a press brings it back.
+    /// Expands or collapses the evidence. The user can toggle it with a button.
     void setEvidenceVisible(bool visible);
-    /// For buttons at the right of the sentence.
+    /// Returns the layout for buttons to the right of the summary.
     QHBoxLayout& actions() { return *m_actions; }
 
 private:
@@ -44,7 +45,7 @@ private:
     QLabel* m_evidence;
     QLabel* m_bytesName;
     QLabel* m_bytes;
-    /// Said anew in another language.
+    /// Kept so that the panel can be retranslated.
     std::optional<diagnosis::EndpointDiagnosis> m_diagnosis;
     bool m_hasEvidence = false;
     bool m_evidenceVisible = true;

@@ -23,12 +23,13 @@ namespace swimscope::gui {
 
 namespace {
 
-/// A finding may be about thousands.
+/// Limits the number of submenus, because a finding can involve thousands of nodes.
 constexpr qsizetype kMaxMenuNodes = 12;
-/// In pixels at normal zoom; a peer's words may be long.
+/// In pixels at 100% zoom. Text received from peers can be long.
 constexpr int kMaxMenuTextWidth = 280;
 
-/// A peer's words as a menu shows them: no mnemonic, and not wider than a menu may be.
+/// Prepares text received from a peer for a menu: escapes mnemonics and elides it to the maximum
+/// width.
 QString menuText(const QMenu& menu, const QString& text) {
     return elideMiddle(text.simplified(), menu.font(), scaled(kMaxMenuTextWidth))
         .replace(QLatin1Char('&'), QLatin1String("&&"));
@@ -55,7 +56,7 @@ void RowMenu::attach(QAbstractScrollArea& view, TablePage& page, SideBar::View p
     };
     view.setContextMenuPolicy(Qt::CustomContextMenu);
     connect(&view, &QWidget::customContextMenuRequested, this, openAt);
-    // The menu key asks by itself, at the same place.
+    // Qt already opens the menu at the same position for the menu key, but not for Shift+F10.
     connect(new QShortcut(Qt::SHIFT | Qt::Key_F10, &view, nullptr, nullptr, Qt::WidgetShortcut),
             &QShortcut::activated, this, [&view, openAt] {
                 openAt(view.inputMethodQuery(Qt::ImCursorRectangle).toRect().center());

@@ -19,19 +19,21 @@ class TablePage;
 struct DeadNodes;
 struct NodeRecord;
 
-/// The menu of a row, the same on every page: what can be done with the members that the row is
-/// about, then with the row. Opens by a right click, the menu key and Shift+F10, and Ctrl+C copies.
-/// What cannot be done says why.
+/// Context menu for table rows, shared by all pages. It lists actions for the row's nodes, followed
+/// by actions for the row itself. It opens on a right click, the menu key or Shift+F10; Ctrl+C
+/// copies the selection. Disabled actions explain the reason.
 class RowMenu final : public QObject {
     Q_OBJECT
 
 public:
     RowMenu(const NodeTableModel& nodes, const MemberViewsModel& memberViews,
             const SessionStatus& status, QObject* parent);
-    /// `view` shows the rows of `page`, which is `place`.
+    /// Installs the menu on `view`, which shows the rows of `page`. `pageId` identifies that page
+    /// in the sidebar.
     void attach(QAbstractScrollArea& view, TablePage& page, SideBar::View pageId);
     enum class CopyFormat { Text, Json };
-    /// The chosen rows into the clipboard; it stays as it is when there are none.
+    /// Copies the selected rows to the clipboard. Leaves the clipboard unchanged if no row is
+    /// selected.
     static void copyRows(const TablePage& page, CopyFormat format);
     /// Sets the text and tooltip of an Acknowledge button. Hides it if `nodes` is empty.
     static void updateAcknowledgeButton(QAbstractButton& button, const DeadNodes& nodes);
@@ -40,7 +42,7 @@ Q_SIGNALS:
     void detailsRequested(const QString& member);
     void nodeRequested(const QString& member);
     void memberViewsRequested(const QString& member);
-    /// To read its table now.
+    /// Emitted to fetch the node's member list now.
     void fetchRequested(const QString& member);
     void pingRequested(const QString& member);
     void messageRequested(const QString& member);
@@ -59,7 +61,8 @@ private:
     void addRowActions(QMenu& menu, TablePage& page) const;
     static QString noAddressReason();
     QString noSessionReason() const;
-    /// Why it cannot be done with this node; empty when it can.
+    /// Each returns why the action is unavailable for `node`, or an empty string if it is
+    /// available.
     QString fetchDisabledReason(const NodeRecord& node) const;
     QString pingDisabledReason(const NodeRecord& node) const;
     QString messageDisabledReason(const NodeRecord& node) const;

@@ -11,37 +11,37 @@ namespace swimscope::gui {
 
 class MatrixView;
 
-/// A page whose rows can be copied, exported and asked about.
+/// Interface of a page whose rows can be copied, exported and used in a context menu.
 class TablePage {
 public:
     enum class Rows { Visible, Selected };
-    /// What the current row or cell is about.
+    /// The nodes and the filter term that the current row or cell refers to.
     struct RowContext {
-        /// As they are shown; those that say something of others come last.
+        /// Node names as displayed. Observers and other reporting nodes come last.
         QStringList members;
-        /// What the page's filter would say to find others like it. Empty: it cannot say that;
-        /// none: the page has no filter.
+        /// Filter term that matches similar rows. Empty if the filter cannot express this; nullopt
+        /// if the page has no filter.
         std::optional<QString> filterTerm;
     };
 
     virtual ~TablePage() = default;
-    /// In the order shown.
+    /// Returns the visible or selected rows as plain data, in display order.
     virtual ExportTable plainRows(Rows which) const = 0;
     virtual RowContext rowContext() const = 0;
-    /// Whom all chosen rows are about.
+    /// Returns the nodes that the selected rows refer to.
     virtual QStringList selectedMembers() const { return rowContext().members; }
-    /// Shows only what this term finds as well.
+    /// Narrows the page's filter to rows that also match the given term.
     virtual void filterBy(const QString&) {}
-    /// The chosen rows as a person passes them on.
+    /// Returns the selected rows as text for the clipboard.
     virtual QString selectedText() const { return toTsv(plainRows(Rows::Selected)); }
 };
 
-/// The numbers of a view's rows, in their order.
+/// Returns the indexes of a view's visible or selected rows, in ascending order.
 QList<int> rowIndexes(const QAbstractItemView& view, TablePage::Rows which);
 QList<int> rowIndexes(const MatrixView& matrix, TablePage::Rows which);
-/// Who stands for the chosen cell's row and column.
+/// Returns the names of the selected cell's row and column, without duplicates.
 QStringList selectedCellNodes(const MatrixView& matrix);
-/// As many as there are.
+/// Returns the indexes 0 to `count` - 1.
 QList<int> allRows(int count);
 
 }  // namespace swimscope::gui

@@ -6,8 +6,8 @@
 
 namespace swimscope::gui {
 
-/// Has screen readers see each `Widget` through an `Interface`. Called before the first of these
-/// widgets is made; again is harmless.
+/// Registers `Interface` as the accessibility interface of `Widget`. Call this before creating the
+/// first such widget. Repeated calls are harmless.
 template <typename Widget, typename Interface>
 void installAccessible() {
     static const bool once = [] {
@@ -20,13 +20,13 @@ void installAccessible() {
     static_cast<void>(once);
 }
 
-/// For screen readers, one item of a widget that paints its items itself. What there is to say of
-/// it is said by `Items`, by a key:
+/// Accessibility interface for one item of a custom-painted widget. The traits class `Items`
+/// describes an item by its key and must provide:
 ///     using Widget, Key;
 ///     static constexpr QAccessible::Role kRole;
 ///     static bool has(const Widget&, Key);
 ///     static QString text(const Widget&, Key);
-///     static QRect rect(const Widget&, Key);  // on the screen
+///     static QRect rect(const Widget&, Key);  // in screen coordinates
 ///     static void mark(const Widget&, Key, QAccessible::State&);  // selected, focused, offscreen
 template <typename Items>
 class AccessibleItem : public QAccessibleInterface {
@@ -72,8 +72,8 @@ private:
     Key m_key;
 };
 
-/// Items are made when somebody asks for them. At most kMost are kept, so that a reader that walks
-/// over 25 million cells costs no memory.
+/// Creates accessibility items on demand and caches at most kMaxItems of them, so that memory stays
+/// bounded even if a screen reader visits 25 million cells.
 template <typename Item>
 class AccessibleItemCache {
 public:
@@ -97,7 +97,7 @@ public:
         m_ids[key] = QAccessible::registerAccessibleInterface(item);
         return item;
     }
-    /// `none` for whoever is no item of these.
+    /// Returns the key of `item`, or `none` if the item is not in the cache.
     Key keyOf(const QAccessibleInterface* item, const Key& none) const {
         for (const auto& [key, id] : m_ids) {
             if (QAccessible::accessibleInterface(id) == item) {
@@ -118,11 +118,11 @@ private:
     std::map<Key, QAccessible::Id> m_ids;
 };
 
-/// A widget that paints a list, as a list for screen readers. Its `Items` count from 0 and say
-/// besides:
+/// Exposes a custom-painted list to screen readers. Keys are zero-based indexes, and `Items` must
+/// also provide:
 ///     static int count(const Widget&);
-///     static int current(const Widget&);  // -1: none
-///     static int at(const Widget&, const QPoint&);  // in the widget; -1: none
+///     static int current(const Widget&);  // -1 if none
+///     static int at(const Widget&, const QPoint&);  // widget coordinates; -1 if none
 template <typename Items>
 class AccessibleList final : public QAccessibleWidget {
 public:

@@ -11,7 +11,8 @@
 namespace swimscope::gui {
 namespace {
 
-/// Of those that this button excludes; null when there is none, and when it excludes nobody.
+/// Returns the checked button in the exclusive group of `button`. Returns null if no button is
+/// checked or `button` is not exclusive.
 QAbstractButton* checkedButtonInGroup(const QAbstractButton& button) {
     if (const QButtonGroup* group = button.group()) {
         return group->exclusive() ? group->checkedButton() : nullptr;
@@ -28,7 +29,8 @@ QAbstractButton* checkedButtonInGroup(const QAbstractButton& button) {
     return nullptr;
 }
 
-/// In a dialog Enter is the default button's, unless it is on another one.
+/// Returns whether the filter should click `button` on Enter. Push buttons in dialogs already
+/// handle Enter; on check boxes and checked exclusive buttons, Enter goes to the default button.
 bool shouldClickOnEnter(const QAbstractButton& button) {
     const bool handlesEnter = qobject_cast<const QPushButton*>(&button) != nullptr &&
                               qobject_cast<const QDialog*>(button.window()) != nullptr;

@@ -4,9 +4,9 @@
 
 namespace swimscope::gui {
 
-/// While it lives, buttons of the whole program do with keys what people expect. Enter presses the
-/// one that has the focus, which Qt does in dialogs alone. Of buttons that exclude each other Tab
-/// finds the chosen one, from where the arrows choose another.
+/// Application-wide event filter that improves keyboard handling for buttons. Enter clicks the
+/// focused button, which Qt does only in dialogs. Tabbing into an exclusive group focuses the
+/// checked button, and the arrow keys then select another.
 class ButtonKeyFilter final : public QObject {
     Q_OBJECT
 

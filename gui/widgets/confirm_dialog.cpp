@@ -54,7 +54,8 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
         connect(m_input, &QLineEdit::textChanged, this,
                 [this, cancel, name = question.requiredInput, request](const QString& text) {
                     m_confirmButton->setEnabled(text == name);
-                    // Whoever typed the name has made up their mind.
+                    // Typing the name is confirmation enough, so the confirm button becomes the
+                    // default.
                     (text == name ? m_confirmButton : cancel)->setDefault(true);
                     m_confirmButton->setToolTip(text == name ? QString() : request);
                 });
@@ -78,7 +79,7 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
     column->addLayout(footer);
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_confirmButton, &QPushButton::clicked, this, &QDialog::accept);
-    // Enter alone does not do it.
+    // Cancel is the default so that pressing Enter cannot confirm by accident.
     cancel->setDefault(true);
     m_input ? m_input->setFocus() : cancel->setFocus();
 }

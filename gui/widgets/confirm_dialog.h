@@ -9,25 +9,25 @@ class QPushButton;
 
 namespace swimscope::gui {
 
-/// What is to be decided before it is done.
+/// Contents of a confirmation dialog.
 struct Confirmation {
     QString title;
-    /// What will happen, in one sentence.
+    /// One sentence that describes what will happen.
     QString message;
     QString detail;
-    /// The verb on the button that does it.
+    /// Label of the confirm button; should be a verb.
     QString confirmLabel;
-    /// Not empty: this has to be typed first.
+    /// If not empty, the user must type this text to enable the confirm button.
     QString requiredInput;
 };
 
-/// Asks before something that cannot be taken back.
+/// Asks the user to confirm an irreversible action.
 class ConfirmDialog final : public QDialog {
     Q_OBJECT
 
 public:
     explicit ConfirmDialog(const Confirmation& question, QWidget* parent = nullptr);
-    /// True when it shall be done.
+    /// Shows the dialog modally and returns true if the user confirms.
     static bool confirm(const Confirmation& question, QWidget* parent);
 
 private:

@@ -8,7 +8,8 @@ class QToolButton;
 
 namespace swimscope::gui {
 
-/// Title bar of a dock: Fusion's own has tiny framed buttons. Sets itself on the dock.
+/// Title bar for a dock widget, replacing Fusion's default with its tiny framed buttons. The
+/// constructor installs it on the dock.
 class DockTitleBar final : public QFrame {
     Q_OBJECT
 

@@ -11,8 +11,8 @@ namespace swimscope::gui {
 
 namespace {
 
-/// A folder of files. What the system shows of itself as files can be read without an end, and the
-/// dialog looks into all of them.
+/// Returns whether `folder` is a directory on a real file system. Files in pseudo file systems can
+/// be endless, and the dialog reads every file in the folder.
 bool isRegularFolder(const QString& folder) {
     return QFileInfo(folder).isDir() && QStorageInfo(folder).bytesTotal() > 0;
 }
@@ -39,7 +39,7 @@ QString chooseFileToSave(QWidget& parent, const QString& title, const QString& n
                          const QStringList& filters) {
     QFileDialog dialog(&parent, title);
     dialog.setAcceptMode(QFileDialog::AcceptSave);
-    // Before the dialog asks whether a file may be replaced, and not after.
+    // Let the dialog add the extension, so that its overwrite prompt checks the final name.
     dialog.setDefaultSuffix(QFileInfo(name).suffix());
     dialog.selectFile(name);
     return runFileDialog(dialog, filters);

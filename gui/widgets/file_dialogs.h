@@ -7,16 +7,15 @@ class QWidget;
 
 namespace swimscope::gui {
 
-/// Asks for a file to write, in the folder where one was last chosen, also by an earlier window.
-/// `name` ends as files of this kind do; what is typed without an ending gets the same. Empty: no
-/// file is wanted.
+/// Asks for a file to write, starting in the last used folder, which persists across runs. The
+/// extension of `name` is appended if the user types none. Returns an empty string if canceled.
 QString chooseFileToSave(QWidget& parent, const QString& title, const QString& name,
                          const QStringList& filters);
-/// The same for a file to read.
+/// Like chooseFileToSave(), but asks for an existing file to read.
 QString chooseFileToOpen(QWidget& parent, const QString& title, const QStringList& filters);
 
-/// What tells a file from others beside it: "prod-eu-events-2026-01-02" of "prod-eu" and "events".
-/// No letter has a meaning to a file system.
+/// Builds a file name from `components` and today's date; for example, "prod-eu" and "events" give
+/// "prod-eu-events-2026-01-02". Characters that are special to file systems are replaced.
 QString datedFileName(const QStringList& components);
 
 }  // namespace swimscope::gui

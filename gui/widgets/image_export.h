@@ -6,8 +6,9 @@ class QWidget;
 
 namespace swimscope::gui {
 
-/// Writes what a widget shows into a file, as SVG or PNG by the file's ending; PNG at twice the
-/// size, for print. An error is one sentence, and no half file is left behind.
+/// Saves an image of the widget as SVG or PNG, depending on the file extension. PNG is rendered at
+/// twice the size for printing. Returns an error message, or an empty string on success. A failure
+/// leaves no partial file.
 QString exportImage(QWidget& widget, const QString& path);
 
 }  // namespace swimscope::gui

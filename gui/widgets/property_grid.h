@@ -7,12 +7,12 @@ class QLabel;
 
 namespace swimscope::gui {
 
-/// Names and values below each other; a fact without a value is not shown.
+/// Two-column grid of names and values. Rows with an empty value are hidden.
 class PropertyGrid final : public QWidget {
     Q_OBJECT
 
 public:
-    /// One fact for each object name.
+    /// Creates one row for each object name in `rowNames`.
     PropertyGrid(QWidget* parent, const QString& objectName, const QStringList& rowNames);
     void setRow(int row, const QString& name, const QString& value);
     QString value(int row) const;

@@ -34,7 +34,7 @@ protected:
         if (!isChoice && (!isNumber || widget.hasFocus())) {
             return false;
         }
-        // Whatever it stands in is asked next.
+        // Ignoring the event passes it on to the parent widget.
         event->ignore();
         return true;
     }

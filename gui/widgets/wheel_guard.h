@@ -2,9 +2,9 @@
 
 namespace swimscope::gui {
 
-/// A wheel that turns over a form scrolls it and changes no field on its way, in every window of
-/// the program: a drop-down never heeds it, a spin box or a slider only while it has the focus,
-/// and the wheel gives that to none of them.
+/// Installs an application-wide filter so that scrolling a form with the mouse wheel does not
+/// change its fields. Combo boxes always ignore the wheel, spin boxes and sliders accept it only
+/// while focused, and the wheel never gives them focus.
 void installWheelGuard();
 
 }  // namespace swimscope::gui

@@ -22,7 +22,7 @@
 namespace swimscope::gui {
 namespace {
 
-/// Bold while it is the chosen one, and wide enough for that at any time.
+/// Button of a segmented control. It always reserves the width of its bold, checked label.
 class SegmentButton final : public QToolButton {
 public:
     using QToolButton::QToolButton;
@@ -57,7 +57,7 @@ private:
     const std::function<void()> m_callback;
 };
 
-/// All that Tab stops at, in the order in which one reads it.
+/// Collects the tab stops of a widget tree in reading order.
 class TabOrderBuilder {
 public:
     void add(QWidget& widget) {
@@ -68,7 +68,7 @@ public:
         if (widget.focusPolicy() & Qt::TabFocus) {
             m_stops << &widget;
         }
-        // Their parts are theirs.
+        // Combo boxes and spin boxes manage the focus of their own children.
         if (qobject_cast<QComboBox*>(&widget) != nullptr ||
             qobject_cast<QAbstractSpinBox*>(&widget) != nullptr) {
             return;
@@ -76,7 +76,7 @@ public:
         if (widget.layout() != nullptr) {
             add(*widget.layout());
         }
-        // What lies over a widget without a layout comes behind it.
+        // Children outside the layout, such as overlays, come last.
         for (QWidget* part : widget.findChildren<QWidget*>(QString(), Qt::FindDirectChildrenOnly)) {
             if (!part->isWindow()) {
                 add(*part);
@@ -87,7 +87,7 @@ public:
 
 private:
     void add(const QLayout& layout) {
-        // A grid is filled in any order.
+        // Visit a grid by position, because its items may have been added in any order.
         const auto* grid = qobject_cast<const QGridLayout*>(&layout);
         for (int cell = 0; grid != nullptr && cell < grid->rowCount() * grid->columnCount();
              ++cell) {
@@ -117,7 +117,7 @@ void setStyleProperty(QWidget& widget, const char* property, const QVariant& val
         return;
     }
     widget.setProperty(property, value);
-    // The style sheet gives back the font that a widget was made with, not the one it has now.
+    // Repolishing restores the widget's initial font, so preserve the current one.
     const QFont font = widget.font();
     const bool hasOwnFont = widget.testAttribute(Qt::WA_SetFont);
     widget.style()->unpolish(&widget);
@@ -141,7 +141,7 @@ void onWidgetEvents(QWidget& widget, const QList<QEvent::Type>& types,
 void setDisabledReason(QAction& action, const QString& reason) {
     action.setEnabled(reason.isEmpty());
     action.setToolTip(reason);
-    // A tooltip is the pointer's; who walks the menu with the keyboard reads the status bar.
+    // Keyboard users do not see tooltips, so show the reason in the status bar too.
     action.setStatusTip(reason);
 }
 
@@ -282,7 +282,7 @@ QScrollArea* makeScrollArea(QWidget* parent, const QString& objectName, QWidget*
     scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     scroll->setFocusPolicy(Qt::NoFocus);
     if (body != nullptr) {
-        // A scroll area fills both by itself.
+        // QScrollArea fills the background of both the viewport and the body by default.
         scroll->setWidget(body);
         scroll->viewport()->setAutoFillBackground(false);
         body->setAutoFillBackground(false);

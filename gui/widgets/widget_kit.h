@@ -24,40 +24,40 @@ class QWidget;
 
 namespace swimscope::gui {
 
-/// Sets a dynamic property that the style sheet looks at, and polishes the widget anew.
+/// Sets a dynamic property that the style sheet matches on, and repolishes the widget.
 void setStyleProperty(QWidget& widget, const char* property, const QVariant& value);
-/// Calls `say` now, and again whenever the application speaks another language.
+/// Calls `retranslate` now and again whenever the application's language changes.
 void onLanguageChange(QWidget& widget, std::function<void()> retranslate);
-/// Calls `answer` at every change of these kinds that the widget hears of.
+/// Calls `callback` whenever the widget receives an event of one of the given types.
 void onWidgetEvents(QWidget& widget, const QList<QEvent::Type>& types,
                     std::function<void()> callback);
-/// Lets an action be chosen, or says in one sentence why it cannot be: empty when it can. Menus and
-/// tool bars show the sentence.
+/// Disables the action and shows `reason` as its tooltip and status tip. An empty `reason` enables
+/// the action.
 void setDisabledReason(QAction& action, const QString& reason);
-/// Both names at once: what tests find and what a screen reader says.
+/// Sets the object name, which tests use, and the accessible name, which screen readers use.
 void setWidgetNames(QWidget& widget, const QString& objectName, const QString& accessibleName = {});
 
-/// A button in the field that empties it. Qt's own looks for its icon in the desktop's themes,
-/// which is a twentieth of the program's start.
+/// Adds a clear button to the field. Qt's built-in one searches the desktop's icon themes, which
+/// takes a twentieth of the startup time.
 void addClearButton(QLineEdit& field);
 QLabel* makeLabel(QWidget* parent, const QString& objectName, TypeRole role = TypeRole::Body,
                   const char* tone = nullptr);
 QPushButton* makeButton(QWidget* parent, const QString& objectName, const char* kind = nullptr,
                         const QString& iconName = {});
-/// A flat 24 px button with an icon only.
+/// Creates a flat, icon-only 24 px button.
 QToolButton* makeIconButton(QWidget* parent, const QString& objectName, const QString& iconName);
-/// For nodes that come while it is shown: as wide as their names need, up to a limit.
+/// Creates a combo box for node names. It grows as nodes are added, up to a maximum width.
 QComboBox* makeNodeComboBox(QWidget* parent, const QString& objectName);
-/// Exclusive buttons side by side that look like one control.
+/// Creates the mutually exclusive buttons of a segmented control.
 QList<QToolButton*> makeSegments(QWidget* parent, const QString& objectName, int count);
-/// A frame whose ground and edge come from the style sheet.
+/// Creates a frame whose background and border come from the style sheet.
 QFrame* makePanel(QWidget* parent, const QString& objectName, const char* panel);
 QFrame* makeHairline(QWidget* parent);
-/// Side by side, or one below the other, without gaps and margins.
+/// Creates a horizontal or vertical layout without spacing or margins.
 QHBoxLayout* makeRow(QWidget* parent);
 QVBoxLayout* makeColumn(QWidget* parent);
-/// Stands in for a view that has nothing to show yet: why, and one way to change that. They are
-/// called `name` with "Empty" behind it, and `wayName`.
+/// Placeholder for a view without content: an explanation and one action button. Their object names
+/// are `name` + "Empty" and `buttonName`.
 struct EmptyPage {
     QWidget* page;
     QLabel* message;
@@ -65,14 +65,15 @@ struct EmptyPage {
 };
 EmptyPage makeEmptyPage(QWidget* parent, const QString& name, const QString& buttonName,
                         const QString& iconName);
-/// Says on the ground of a view why it is empty.
+/// Creates a label in the view's viewport that explains why the view is empty.
 QLabel* makeEmptyNote(QAbstractScrollArea& view, const QString& objectName);
-/// What is as wide as its place and may be higher; without a ground or a focus of its own. A body
-/// that is not there yet is set later, and has a ground then.
+/// Creates a transparent, vertical-only scroll area that takes no focus. A body that is set later
+/// instead of passed here keeps its own background.
 QScrollArea* makeScrollArea(QWidget* parent, const QString& objectName, QWidget* body = nullptr);
-/// For text without anything in it that Tab would stop at: the keys scroll it.
+/// Makes the scroll area focusable so that the keyboard can scroll text without focusable children.
 void enableKeyboardScrolling(QScrollArea& scroll);
-/// Lets Tab go through all below `root` as the layouts have it, whatever was made first.
+/// Sets the tab order of all widgets under `root` to their layout order, regardless of creation
+/// order.
 void setTabOrderFromLayout(QWidget& root);
 
 }  // namespace swimscope::gui

@@ -9,7 +9,7 @@
 #include "engine/wire/packet_codec.h"
 #include "engine/wire/stream_codec.h"
 
-/// What the codec costs. `items` are messages, `bytes` those on the plain side of the codec.
+/// Codec benchmarks. `items` counts messages and `bytes` counts unencoded bytes.
 namespace {
 
 using namespace swimscope;
@@ -22,7 +22,7 @@ wire::Alive aliveNamed(std::string_view name) {
     return {12, name, kAddr, 7946, kMeta, kVsn};
 }
 
-/// As many alives as a gossip packet takes.
+/// Returns enough alive messages to fill one gossip packet.
 std::vector<base::Bytes> gossip() {
     std::vector<base::Bytes> messages;
     for (std::size_t total = 0; total < 1250; total += messages.back().size()) {
@@ -59,7 +59,7 @@ base::Bytes pushPull(std::size_t count) {
     return wire::encodePushPull(/*join=*/false, nodes, {});
 }
 
-/// The hot path of a receiver: decode each alive and look at its name and incarnation.
+/// Models a receiver's hot path by decoding each alive message and checking its incarnation.
 class CountingSink : public wire::PacketSink {
 public:
     void message(wire::MessageType, base::BytesView body) override {
@@ -134,7 +134,7 @@ BENCHMARK_CAPTURE(encodePacket, crc, false, false, true);
 BENCHMARK_CAPTURE(encodePacket, lzw, false, true, false);
 BENCHMARK_CAPTURE(encodePacket, aes, true, false, false);
 
-/// Argument 0: one gossip packet; otherwise a push/pull of so many nodes.
+/// Returns one gossip packet if `nodes` is 0, otherwise a push/pull with that many nodes.
 base::Bytes lzwInput(std::int64_t nodes) {
     return nodes == 0 ? packet(wire::Security{}, false, false)
                       : pushPull(static_cast<std::size_t>(nodes));

@@ -1,5 +1,5 @@
-// What the record of a cluster costs: of a thousand members, each of them asked, and of fifty
-// thousand, whom our own node alone knows.
+// Analyzer benchmarks with 1,000 polled members, and with 50,000 members known only from the local
+// member list.
 #include <memory>
 #include <string>
 #include <vector>
@@ -35,7 +35,8 @@ std::vector<wire::IdentityRef> records(std::size_t members = kMembers) {
     return all;
 }
 
-/// `observer`'s table; of every hundredth member it says something else at each `turn`.
+/// Builds the member view of `observer`. Every hundredth member gets a new incarnation on each
+/// `turn`.
 poller::FetchSucceeded makeFetchEvent(
     const std::vector<wire::IdentityRef>& all, std::size_t observer, std::size_t turn,
     poller::ReportedState changedState = poller::ReportedState::Alive) {
@@ -83,7 +84,7 @@ void EvaluateAfterOneView(benchmark::State& state) {
 }
 BENCHMARK(EvaluateAfterOneView)->Unit(benchmark::kMillisecond);
 
-/// Ten members that all the others hold dead.
+/// Ten members are reported dead by all observers.
 void EvaluateWithTenDead(benchmark::State& state) {
     const auto all = records();
     diagnosis::Analyzer analyzer;
@@ -98,7 +99,7 @@ void EvaluateWithTenDead(benchmark::State& state) {
 }
 BENCHMARK(EvaluateWithTenDead)->Unit(benchmark::kMillisecond);
 
-/// Two halves that have lost each other.
+/// The cluster is partitioned into two halves.
 void EvaluatePartition(benchmark::State& state) {
     const auto all = records();
     diagnosis::Analyzer analyzer;
@@ -120,7 +121,7 @@ void EvaluatePartition(benchmark::State& state) {
 }
 BENCHMARK(EvaluatePartition)->Unit(benchmark::kMillisecond);
 
-/// Our own node's table is all that there is, and two hundred do not answer.
+/// Feeds the analyzer only the local node's member list, plus 200 failed fetches.
 void joinMany(diagnosis::Analyzer& analyzer, const std::vector<wire::IdentityRef>& all) {
     analyzer.setLocalName(memberName(0));
     poller::PollProgress round;

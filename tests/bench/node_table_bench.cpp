@@ -18,7 +18,8 @@ std::string nodeName(std::size_t i) {
     return "node-" + std::string(5 - std::min<std::size_t>(5, digits.size()), '0') + digits;
 }
 
-/// A cluster whose members all answer peeks; records are shared as a watcher shares them.
+/// Generates member view events for a cluster. Identities are shared between views, as in the
+/// poller.
 class Cluster {
 public:
     explicit Cluster(std::size_t members) {
@@ -61,9 +62,9 @@ double quantile(std::vector<double>& milliseconds, double share) {
                                                  static_cast<double>(milliseconds.size() - 1))];
 }
 
-/// Answers of `range(1)` observers, each with `range(0)` rows, into the node table. The share of
-/// members that an observer holds suspect is `range(2)` in a thousand; which ones moves on with
-/// every answer, so that each brings that many changes.
+/// Applies views from `range(1)` observers with `range(0)` rows each to the node table. Each view
+/// marks `range(2)` per thousand members as suspect. The set shifts with every view, so each one
+/// causes changes.
 void applyViews(benchmark::State& state) {
     const auto members = static_cast<std::size_t>(state.range(0));
     const auto observers = static_cast<std::size_t>(state.range(1));
@@ -109,7 +110,7 @@ BENCHMARK(applyViews)
     ->UseManualTime()
     ->Unit(benchmark::kMillisecond);
 
-/// One coarse tick: what ages is told, the order is made anew when it is stale.
+/// Measures one periodic tick, which updates the age columns and re-sorts the table if needed.
 void ticks(benchmark::State& state) {
     Cluster cluster(static_cast<std::size_t>(state.range(0)));
     gui::NodeTableModel model;

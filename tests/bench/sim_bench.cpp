@@ -19,7 +19,7 @@ std::size_t heapBytes() {
     return info.uordblks + info.hblkhd;
 }
 
-/// One moment planned and one taken, in a queue of `range` moments.
+/// Schedules and removes one event in a queue of `range` events.
 void scheduleAndPop(benchmark::State& state) {
     sim::Scheduler scheduler;
     base::Random random(1);
@@ -37,7 +37,7 @@ void scheduleAndPop(benchmark::State& state) {
 }
 BENCHMARK(scheduleAndPop)->Arg(1'000)->Arg(10'000)->Arg(100'000);
 
-/// Sixty virtual seconds of a cluster in which everybody knows everybody and nothing happens.
+/// Simulates 60 seconds of an idle, converged cluster.
 void idle(benchmark::State& state) {
     std::uint64_t steps = 0;
     std::size_t bytes = 0;
@@ -60,8 +60,8 @@ void idle(benchmark::State& state) {
 }
 BENCHMARK(idle)->Arg(1'000)->Arg(10'000)->Unit(benchmark::kSecond)->Iterations(1);
 
-/// Five minutes of fifty nodes, one of which is killed on the way, had again from the start: what a
-/// person waits for at most after dragging the time line back.
+/// Replays five minutes of a 50-node cluster with one failure. This is the worst-case delay after
+/// dragging the timeline back.
 void rewind(benchmark::State& state) {
     auto script = std::make_shared<sim::Script>();
     script->cluster.nodes = 50;
@@ -75,7 +75,7 @@ void rewind(benchmark::State& state) {
     const std::uint64_t hash = timeline.run().cluster().traceHash();
     const sim::RunGoal goal{base::Instant{300s}};
     for (auto unused : state) {
-        // An execution from the start, whatever is known.
+        // Execute from the start without using any cached state.
         sim::Execution again(script, timeline.branch().actions);
         again.advance(goal, UINT64_MAX);
         if (again.cluster().traceHash() != hash) {
@@ -87,7 +87,7 @@ void rewind(benchmark::State& state) {
 }
 BENCHMARK(rewind)->Unit(benchmark::kMillisecond);
 
-/// From nobody knowing anybody until everybody knows everybody.
+/// Measures the time from a cold start to full convergence.
 void coldJoin(benchmark::State& state) {
     std::uint64_t steps = 0;
     std::size_t bytes = 0;
@@ -118,7 +118,7 @@ void coldJoin(benchmark::State& state) {
 }
 BENCHMARK(coldJoin)->Arg(100)->Arg(300)->Arg(1'000)->Unit(benchmark::kSecond)->Iterations(1);
 
-/// What the nine invariants add to a busy run.
+/// Measures the overhead of checking the nine invariants during a busy run.
 void invariantChecks(benchmark::State& state) {
     for (auto unused : state) {
         sim::ClusterOptions options;

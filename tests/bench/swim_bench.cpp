@@ -20,7 +20,7 @@ using namespace std::chrono_literals;
 const base::Endpoint kPeer{base::IpAddress::v4(10, 200, 0, 1), 7946};
 constexpr std::array<std::uint8_t, 6> kVersions{1, 5, 2, 0, 255, 0};
 
-/// One node that has heard of `count` others.
+/// A node whose member list contains `count` peers.
 struct BenchNode {
     test::FakeDelegate delegate;
     std::unique_ptr<Node> node;
@@ -53,7 +53,7 @@ struct BenchNode {
     std::vector<io::Action> actions;
 };
 
-/// A packet of fifteen alives, as gossip carries them.
+/// Builds a gossip packet with 15 alive messages.
 base::Bytes makeAlivePacket(int first, int members, std::uint32_t incarnation) {
     std::vector<base::Bytes> messages;
     for (int i = 0; i < 15; ++i) {
@@ -109,7 +109,7 @@ void newMember(benchmark::State& state) {
 }
 BENCHMARK(newMember);
 
-/// A whole push/pull in which the peer knows nothing new.
+/// Merges a full push/pull that contains no changes.
 void mergeNothingNew(benchmark::State& state) {
     const int members = static_cast<int>(state.range(0));
     BenchNode receiver(members);

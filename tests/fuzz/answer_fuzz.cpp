@@ -4,8 +4,8 @@
 #include "engine/poller/limits.h"
 #include "tests/fuzz/fuzz_security.h"
 
-/// A member's table as a watcher reads it, with all that its application put into it: rows,
-/// metadata, tags and the state of every application that is known here.
+/// Fuzzes the poller's decoding of a push/pull response: rows, metadata, tags and the user state of
+/// every supported application.
 namespace swimscope::fuzz {
 namespace {
 
@@ -39,7 +39,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     using namespace swimscope;
     const base::BytesView bytes(data, size);
     fuzz::readMemberList(bytes);
-    // The seeds are whole messages, whose first byte is their type.
+    // The seeds are complete messages, so also try without the leading type byte.
     fuzz::readMemberList(bytes.subspan(bytes.empty() ? 0 : 1));
     fuzz::readState(bytes);
     return 0;

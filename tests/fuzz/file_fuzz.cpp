@@ -6,8 +6,8 @@
 #include "engine/sim/timeline/run_text.h"
 #include "tests/fuzz/fuzz_security.h"
 
-/// What people hand us as text, of whatever origin: scripts, saved runs, records of members, keys
-/// and commands. Each is read or refused with a reason.
+/// Fuzzes the text parsers for lab scripts, saved runs, state files, keys and console commands.
+/// Each must succeed or return an error message.
 namespace swimscope::fuzz {
 namespace {
 
@@ -29,7 +29,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const auto members = diagnosis::parseStateFile(text);
     fuzz::requireValueOrError(members);
     if (members) {
-        // What we write we can read.
+        // The serialized form must parse again.
         const auto reparsed = diagnosis::parseStateFile(diagnosis::serializeStateFile(*members));
         fuzz::require(reparsed && reparsed->size() == members->size());
     }

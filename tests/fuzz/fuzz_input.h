@@ -7,7 +7,7 @@
 
 namespace swimscope::fuzz {
 
-/// Reads small decisions off the front of a fuzzed input; zeros when it is used up.
+/// Consumes small values from the front of a fuzz input. Returns zeros once the input is exhausted.
 class FuzzInput {
 public:
     explicit FuzzInput(base::BytesView bytes) : m_rest(bytes) {}
@@ -27,7 +27,7 @@ public:
     }
     std::size_t below(std::size_t bound) { return byte() % bound; }
     bool flag() { return (byte() & 1) != 0; }
-    /// At most as many bytes as are left.
+    /// Consumes `count` bytes, or all remaining bytes if there are fewer.
     base::BytesView take(std::size_t count) {
         const base::BytesView taken = m_rest.first(std::min(count, m_rest.size()));
         m_rest = m_rest.subspan(taken.size());

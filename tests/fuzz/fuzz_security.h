@@ -10,9 +10,8 @@
 
 #include "engine/wire/security.h"
 
-/// The settings under which every fuzzed input is read. Inputs are bare bytes, so each is tried
-/// under all of them; the key and the label are those of the golden vectors, so that their
-/// encrypted packets reach the layers below.
+/// Security settings under which each fuzz input is decoded. The key and label match the golden
+/// vectors, so that encrypted seeds reach the inner decoders.
 namespace swimscope::fuzz {
 
 inline wire::Security securityWith(std::span<const base::Bytes> keys, std::string label) {
@@ -54,7 +53,7 @@ inline void require(bool condition) {
     }
 }
 
-/// Reads every byte, so that a view that points outside is seen by the sanitizer.
+/// Reads every byte so that the sanitizer detects an out-of-bounds view.
 inline void touch(base::BytesView bytes) {
     volatile std::uint8_t sink = 0;
     for (const std::uint8_t byte : bytes) {

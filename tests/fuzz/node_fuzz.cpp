@@ -11,9 +11,9 @@
 #include "tests/fuzz/node_oracle.h"
 #include "tests/support/virtual_host.h"
 
-/// A whole node, driven by an input that is read as a list of things that happen to it: raw bytes
-/// as datagrams and streams, well-formed claims about few names (which reach states that noise
-/// never does), commands, failures, and jumps of the clock.
+/// Fuzzes a complete node. The input is decoded into a sequence of raw packets and streams, valid
+/// gossip about a few names (to reach states that random bytes cannot), commands, network failures
+/// and clock jumps.
 namespace swimscope::fuzz {
 namespace {
 
@@ -124,7 +124,8 @@ private:
     }
 
     std::string_view name() { return kNames[m_input.below(kNames.size())]; }
-    /// Small numbers meet each other; few are large.
+    /// Returns mostly small incarnations, so that they collide, and occasionally one near the
+    /// maximum.
     std::uint32_t incarnation() {
         const std::uint8_t number = m_input.byte();
         return number < 250 ? number % 8u : 0xfffffff0u + number % 16u;
@@ -200,7 +201,7 @@ private:
                 return wire::encodeStream(pushPull(), m_node->security(), m_input.flag(), {});
         }
     }
-    /// In two pieces, so that each boundary is met.
+    /// Delivers the bytes in two pieces to exercise every split position.
     void feed(io::ExchangeId id, const base::Bytes& bytes) {
         const std::size_t cut = bytes.empty() ? 0 : m_input.word() % bytes.size();
         m_node->streamData(m_now, id, base::BytesView(bytes).first(cut));
@@ -312,7 +313,7 @@ private:
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace swimscope;
-    /// Longer lives find nothing that shorter ones do not.
+    /// Longer runs have not found additional bugs.
     constexpr int kMaxSteps = 400;
     fuzz::FuzzInput input(base::BytesView(data, size));
     fuzz::NodeHarness harness(input);

@@ -14,19 +14,19 @@
 
 namespace swimscope::fuzz {
 
-/// What must hold of one node whatever reaches it. Fed with everything that the node hands out;
-/// aborts when something does not hold, which is how a fuzzer learns of it.
+/// Checks a node's invariants against all actions and events that it emits. Aborts on a violation
+/// so that the fuzzer reports it.
 class NodeOracle {
 public:
     explicit NodeOracle(std::string self) : m_self(std::move(self)) {}
 
-    /// DeadNodeReclaimTime is set: the name of a dead node may be taken over.
+    /// Allows a dead node's name to be reused, as when DeadNodeReclaimTime is set.
     void mayReclaim() { m_reclaims = true; }
 
     void commanded(swim::CommandId id) { m_open.insert(id); }
     void accepted(io::ExchangeId id) { m_streams.insert(id.value); }
     void leaving() { m_leaving = true; }
-    /// The driver told of the end of a stream.
+    /// Records that the driver reported a stream failure.
     void streamFailed(io::ExchangeId id) { m_streams.erase(id.value); }
 
     void check(const io::Action& action) {
@@ -35,7 +35,7 @@ public:
     void check(const swim::Event& event) {
         std::visit([this](const auto& entry) { checkEvent(entry); }, event);
     }
-    /// After actions and events were drained.
+    /// Checks the member table. Call after draining the node's actions and events.
     void check(const swim::Node& node) const {
         const swim::MemberTable& table = node.table();
         require(table.size() <= swim::kMaxMembers);
@@ -47,7 +47,8 @@ public:
             ++rows;
             require(table.find(table.name(slot)) == slot);
             const auto tracked = m_rows.find(table.name(slot));
-            // An alive that was no news leaves a dead row of which nothing is said.
+            // A stale alive message for an unknown node creates a dead entry without emitting an
+            // event.
             require(tracked != m_rows.end() || table.state(slot) == swim::State::Dead);
             if (tracked != m_rows.end()) {
                 require(tracked->second.state == table.state(slot));
@@ -85,11 +86,11 @@ private:
 
     void checkTransition(const swim::Member& member, std::set<State> from, State to) {
         const auto known = m_rows.find(member.name());
-        // A row never told of is dead: that is how a row begins.
+        // A node without any event counts as dead, which is the initial state of an entry.
         require(from.contains(known == m_rows.end() ? State::Dead : known->second.state));
         require(member.state == to);
         if (known != m_rows.end()) {
-            // A name that is taken over starts at any incarnation.
+            // A reused name may start at any incarnation.
             const bool takeover = known->second.state == State::Left ||
                                   (known->second.state == State::Dead && m_reclaims);
             require(member.incarnation >= known->second.incarnation || takeover);
@@ -133,8 +134,8 @@ private:
         }
     }
     void checkEvent(const swim::SelfRefuted& event) {
-        // An accusation at the highest incarnation of all makes ours start again at 0, as in
-        // memberlist: there is nothing higher to answer with.
+        // As in memberlist, refuting a message with the maximum incarnation wraps the local
+        // incarnation to 0.
         std::uint32_t& selfIncarnation = m_rows[m_self].incarnation;
         require(event.incarnation > selfIncarnation || event.incarnation == 0);
         selfIncarnation = event.incarnation;

@@ -4,8 +4,8 @@
 namespace swimscope::fuzz {
 namespace {
 
-/// Decodes each message as a node would, and writes what came out once more: what we write must be
-/// readable and stay the same.
+/// Decodes each message as a node would and checks that re-encoding it yields a stable, decodable
+/// result.
 class DecodingSink : public wire::PacketSink {
 public:
     void message(wire::MessageType type, base::BytesView body) override {

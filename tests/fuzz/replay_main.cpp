@@ -15,15 +15,15 @@
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);
 
-/// Replays seeds through a fuzz target: every hexadecimal string of the golden vectors, and every
-/// line of the corpus files named on the command line. With `--write-corpus DIR` before them,
-/// writes the same seeds as files for libFuzzer instead.
+/// Replays seeds through a fuzz target: every hex string in the golden vectors and every line of
+/// the corpus files on the command line. With a leading `--write-corpus DIR`, writes the seeds as
+/// libFuzzer corpus files instead.
 namespace {
 
 namespace fs = std::filesystem;
 using swimscope::base::Bytes;
 
-/// Shorter strings are ports, names and keys.
+/// Minimum seed size in bytes. Shorter hex strings in the vectors are ports, names or keys.
 constexpr std::size_t kShortestSeed = 4;
 
 void collect(const nlohmann::json& value, std::vector<Bytes>& seeds) {
@@ -51,7 +51,7 @@ std::vector<Bytes> loadVectorSeeds() {
     return seeds;
 }
 
-/// An input a line, in hexadecimal.
+/// Reads a corpus file with one hex-encoded input per line.
 std::vector<Bytes> loadCorpusFile(const std::string& path) {
     std::ifstream stream(path);
     if (!stream) {
@@ -70,7 +70,7 @@ std::vector<Bytes> loadCorpusFile(const std::string& path) {
     return seeds;
 }
 
-/// Each seed whole, and cut in half: half a message is the commonest damage.
+/// Runs each seed in full and truncated to half, since truncation is the most common corruption.
 std::size_t replaySeeds(const std::vector<Bytes>& seeds) {
     for (const Bytes& seed : seeds) {
         LLVMFuzzerTestOneInput(seed.data(), seed.size());

@@ -60,7 +60,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     for (const wire::Security& security : fuzz::securities()) {
         for (const fuzz::Role role : {fuzz::Role::Acceptor, fuzz::Role::Dialer}) {
             const auto whole = fuzz::decodeInPieces(bytes, size + 1, role, security);
-            // How the bytes were cut on the way must not matter.
+            // The result must not depend on how the stream is split into chunks.
             fuzz::require(fuzz::decodeInPieces(bytes, 1 + size / 3, role, security) == whole);
         }
     }

@@ -14,9 +14,9 @@
 #include "tests/fuzz/fuzz_input.h"
 #include "tests/fuzz/fuzz_security.h"
 
-/// A whole watcher, driven by an input that is read as a list of things that happen to it:
-/// commands, raw bytes, well-formed answers to what it asked, failures, and jumps of the clock.
-/// Whatever comes, it only asks, settles each command once, and is never due in the past.
+/// Fuzzes a complete poller. The input is decoded into a sequence of commands, raw bytes, valid
+/// responses, network failures and clock jumps. The poller must send only requests, complete each
+/// command once and never return a deadline in the past.
 namespace swimscope::fuzz {
 namespace {
 
@@ -57,14 +57,14 @@ public:
                 return waitForDeadline();
         }
     }
-    /// Everything that was asked for has ended once.
+    /// Stops the poller and checks that every command completed exactly once.
     void finish() {
         command(poller::StopPolling{});
         advanceTime(30s);
         waitForDeadline();
         advanceTime(60s);
         for (const auto& [id, resultCount] : m_resultCounts) {
-            // Single peeks end in their own time.
+            // FetchMembers commands are not canceled by a stop and may still be pending.
             require(resultCount == 1 || m_fetches.contains(id));
         }
     }
@@ -101,7 +101,7 @@ private:
             }
         }
     }
-    // What leaves it.
+    // Validates a message sent by the poller.
     void message(wire::MessageType type, base::BytesView body) override {
         wire::Scratch scratch;
         if (type == wire::MessageType::Ping) {
@@ -160,7 +160,7 @@ private:
                     wire::encoded(wire::Alive{incarnation, name(), m_addr, 7946, m_addr, m_addr}));
         }
     }
-    /// Mostly to something that it asked.
+    /// Sends an ack, nack or ping, usually matching one of the poller's recent requests.
     void answerPing() {
         std::pair<std::uint32_t, std::string> entry{m_input.word(), std::string(name())};
         if (!m_sent.empty()) {
@@ -306,7 +306,7 @@ private:
     std::vector<io::ExchangeId> m_dialed;
     std::set<io::ExchangeId> m_open;
     std::vector<io::ResolveId> m_lookups;
-    /// Numbers and names of the pings that left last.
+    /// Sequence numbers and target names of the poller's most recent pings.
     std::vector<std::pair<std::uint32_t, std::string>> m_sent;
     std::map<poller::PollerCommandId, int> m_resultCounts;
     std::set<poller::PollerCommandId> m_fetches;
@@ -319,7 +319,7 @@ private:
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace swimscope;
-    /// Longer lives find nothing that shorter ones do not.
+    /// Longer runs have not found additional bugs.
     constexpr int kMaxSteps = 400;
     fuzz::FuzzInput input(base::BytesView(data, size));
     fuzz::PollerHarness harness(input);

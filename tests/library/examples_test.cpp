@@ -26,7 +26,7 @@ TEST(Hello, ExitsWithErrorIfBindFails) {
     EXPECT_EQ(wrong.exitCode(), 1);
 }
 
-/// Two channels that know each other.
+/// Two message_channel processes that have joined each other.
 struct Channels {
     std::string seed = test::closedAddress(1);
     ExampleProcess a{program("message_channel"), {"a", seed}};
@@ -61,7 +61,7 @@ TEST(MessageChannel, DropsAndCountsOnQueueOverflow) {
     EXPECT_TRUE(channels.b.waitForOutput("received 1000 bytes by stream"));
 }
 
-/// All that a server says to whoever connects.
+/// Connects to `port` and returns everything that the server sends.
 std::string readFromPort(int port) {
     const int fd = ::socket(AF_INET, SOCK_STREAM, 0);
     sockaddr_in address{};

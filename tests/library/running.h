@@ -16,7 +16,7 @@
 
 namespace swimscope::examples {
 
-/// One example as its own process, with what it has printed so far.
+/// Runs an example program as a child process and captures its output.
 class ExampleProcess {
 public:
     ExampleProcess(const std::string& program, std::vector<std::string> arguments) {
@@ -54,8 +54,8 @@ public:
         ::close(m_out);
     }
 
-    /// Waits until something printed after the last such wait contains `part`; the rest of the
-    /// output so far is taken with it. False after two minutes, or when the program has ended.
+    /// Waits for an output line that contains `part` and consumes the output through that line.
+    /// Returns false after two minutes or when the program exits.
     bool waitForOutput(const std::string& part) {
         const auto limit = std::chrono::steady_clock::now() + std::chrono::minutes(2);
         while (true) {
@@ -82,12 +82,12 @@ public:
         }
     }
     void signal(int number) const { ::kill(m_pid, number); }
-    /// The exit code after a SIGTERM.
+    /// Sends SIGTERM and returns the exit code.
     int terminate() {
         signal(SIGTERM);
         return exitCode();
     }
-    /// The exit code of a program that ends by itself.
+    /// Waits for the program to exit and returns its exit code.
     int exitCode() {
         while (read()) {
         }
@@ -97,7 +97,7 @@ public:
         return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
     }
 
-    /// From the awaited part to the end of its line.
+    /// The text from the last match of waitForOutput() to the end of its line.
     std::string line;
 
 private:

@@ -7,7 +7,7 @@
 #include "engine/apps/alertmanager/alertmanager.h"
 #include "engine/base/bytes.h"
 
-/// Alertmanager's push/pull state from what it should say (protocol.md 9).
+/// Helpers that build Alertmanager's push/pull state for tests (protocol.md 9).
 namespace swimscope::test {
 
 using WallTime = std::chrono::system_clock::time_point;
@@ -35,7 +35,8 @@ inline void appendProtoTime(base::Bytes& out, int field, WallTime time) {
     appendProtoField(out, field, stamp);
 }
 
-/// `AlertmanagerBuilder().silence("id", "maintenance", end).build()`.
+/// Builds Alertmanager state. Example: `AlertmanagerBuilder().silence("id", "maintenance",
+/// end).build()`.
 class AlertmanagerBuilder {
 public:
     AlertmanagerBuilder& silence(std::string_view id, std::string_view comment, WallTime endsAt) {

@@ -9,9 +9,9 @@
 
 namespace swimscope::test {
 
-/// A watched cluster whose watcher sweeps, and unless it only peeks also taps, measures links and
-/// takes pulses all the time, and a record that hears everything. Findings are worked out every
-/// quarter of a second, and each is kept with the moment when it was first seen.
+/// A simulated cluster with a continuously running poller that feeds an analyzer. In Observe mode,
+/// the poller also samples gossip, measures connectivity and runs reverse probes. Findings are
+/// evaluated every 250 ms and recorded with the time they first appeared.
 class AnalyzedCluster {
 public:
     struct TimedFinding {
@@ -42,7 +42,7 @@ public:
         return options;
     }
 
-    /// Runs on; false as soon as `stop` says so.
+    /// Runs for `duration`. Returns false early if `stop` returns true.
     template <typename Stop>
     bool run(base::Duration duration, Stop stop) {
         const base::Instant end = polled.cluster.now() + duration;
@@ -60,12 +60,13 @@ public:
     void run(base::Duration duration) {
         run(duration, [] { return false; });
     }
-    /// True when a finding of the kind, about `subject` unless that is "", shows within `ceiling`.
+    /// Returns true if a finding with this cause appears within `timeout`. An empty `subject`
+    /// matches any.
     bool waitForFinding(diagnosis::CauseCode kind, const std::string& subject,
                         base::Duration timeout) {
         return !run(timeout, [&] { return find(kind, subject) != nullptr; });
     }
-    /// Among the findings of this moment.
+    /// Returns a matching current finding, or null.
     const diagnosis::Finding* find(diagnosis::CauseCode kind, const std::string& subject = "") {
         for (const diagnosis::Finding& finding : status().findings) {
             if (finding.cause == kind && (subject.empty() || finding.subject == subject)) {
@@ -74,7 +75,7 @@ public:
         }
         return nullptr;
     }
-    /// All that was ever found, for a failure's message.
+    /// Returns all findings recorded so far, for failure messages.
     std::string dump() const {
         std::string text;
         for (const TimedFinding& item : history) {

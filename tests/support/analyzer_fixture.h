@@ -12,7 +12,7 @@
 
 namespace swimscope::test {
 
-/// A record that is told events one after the other, each at a second of its own or as given.
+/// Feeds hand-made events to an analyzer on a virtual clock and inspects its findings.
 class AnalyzerFixture {
 public:
     using ViewEditor = std::function<void(ViewBuilder&)>;
@@ -26,7 +26,7 @@ public:
         m_analyzer.handle(m_now, event);
         return *this;
     }
-    /// What our own node tells.
+    /// Feeds an event of the local node.
     AnalyzerFixture& feed(const swim::Event& event) {
         m_analyzer.handle(m_now, event);
         return *this;
@@ -36,7 +36,8 @@ public:
         m_now += std::chrono::milliseconds(1);
         return feed(view.buildEvent());
     }
-    /// Everybody in turn, all holding all alive but for what `change` does to each view.
+    /// Feeds a view from each observer that reports all of them alive. `change` may modify each
+    /// view.
     AnalyzerFixture& pollAll(const std::vector<std::string>& observers,
                              const ViewEditor& change = nullptr) {
         for (const std::string& observer : observers) {
@@ -52,7 +53,7 @@ public:
         return *this;
     }
 
-    /// The same, as a round of a sweep that comes again every five seconds.
+    /// Like pollAll(), but also completes a poll round with a five-second interval.
     AnalyzerFixture& pollRound(const std::vector<std::string>& observers,
                                const ViewEditor& change = nullptr) {
         pollAll(observers, change);
@@ -76,7 +77,7 @@ public:
         return status;
     }
     const std::vector<diagnosis::Finding>& findings() { return status().findings; }
-    /// The first of a kind; nothing when there is none.
+    /// Returns the first finding with this cause, or null.
     const diagnosis::Finding* find(diagnosis::CauseCode kind) {
         for (const diagnosis::Finding& finding : findings()) {
             if (finding.cause == kind) {
@@ -85,7 +86,7 @@ public:
         }
         return nullptr;
     }
-    /// Its sentence; "" when there is none.
+    /// Returns the English text of the first finding with this cause, or "".
     std::string text(diagnosis::CauseCode kind) {
         const diagnosis::Finding* finding = find(kind);
         return finding ? finding->text.english() : "";
@@ -97,7 +98,7 @@ public:
         }
         return count;
     }
-    /// All sentences, for a failure's message.
+    /// Returns all findings with their evidence, for failure messages.
     std::string dump() {
         std::string text;
         for (const diagnosis::Finding& finding : findings()) {
@@ -115,7 +116,7 @@ private:
     base::Instant m_now = base::Instant{} + std::chrono::seconds(100);
 };
 
-/// "api-01", "api-02", ...
+/// Returns numbered names such as "api-01", "api-02" and so on.
 inline std::vector<std::string> memberNames(const std::string& prefix, std::size_t count) {
     std::vector<std::string> names;
     for (std::size_t i = 1; i <= count; ++i) {
@@ -162,7 +163,7 @@ inline poller::LinkProbed makeLinkResult(const std::string& from, const std::str
     return probed;
 }
 
-/// Every member asked to ping every other; `answer` changes what comes back.
+/// Feeds a successful probe for every ordered pair of members. `editResult` may modify each result.
 inline void probeAllLinks(AnalyzerFixture& builder, const std::vector<std::string>& all,
                           const std::function<void(poller::LinkProbed&)>& editResult = nullptr) {
     for (const std::string& from : all) {
@@ -182,7 +183,8 @@ inline bool isBetween(const poller::LinkProbed& probed, const char* a, const cha
     return (probed.from == a && probed.to == b) || (probed.from == b && probed.to == a);
 }
 
-/// `rounds` sweeps, 4 s apart, in which each observer's state is what `of` gives.
+/// Feeds `rounds` polls, 4 s apart, in which `userState` provides each observer's application
+/// state.
 inline void pollWithUserState(AnalyzerFixture& builder, const std::vector<std::string>& all,
                               int rounds,
                               const std::function<base::Bytes(const std::string&)>& userState) {

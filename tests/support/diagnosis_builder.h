@@ -6,7 +6,7 @@
 
 namespace swimscope::test {
 
-/// What the doctor says, for whoever shows it.
+/// Creates an endpoint diagnosis with placeholder evidence and advice, for testing output.
 inline diagnosis::EndpointDiagnosis makeEndpointDiagnosis(const char* address,
                                                           std::optional<diagnosis::CauseCode> cause,
                                                           std::string text) {

@@ -6,11 +6,11 @@
 
 #include <malloc.h>
 
-/// Measures what the C++ objects of a test program hold. It takes the place of the global
-/// operators, so that at most one source of a program may include it.
+/// Measures the heap usage of a test program. Replaces the global new and delete operators, so
+/// include it in at most one source file per program.
 namespace swimscope::test {
 
-/// Bytes in use, and their most since somebody reset it.
+/// Bytes currently allocated, and the peak since the last reset.
 struct HeapUsage {
     std::size_t current = 0;
     std::size_t peak = 0;

@@ -9,7 +9,7 @@
 
 namespace swimscope::sim {
 
-/// Eight nodes that know each other, in the quickest timing.
+/// Script for eight converged nodes with the fastest timing preset.
 inline constexpr std::string_view kSmallLab = "nodes 8\nseed 7\ntiming local\nstart converged\n";
 
 inline std::shared_ptr<const Script> parseLabScript(std::string_view text = kSmallLab) {

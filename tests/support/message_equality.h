@@ -2,7 +2,7 @@
 
 #include "engine/wire/message.h"
 
-/// Value equality of messages whose fields are borrowed, for expectations.
+/// Compares messages by the contents of their views, for use in test expectations.
 namespace swimscope::wire {
 
 inline bool operator==(const Ping& a, const Ping& b) {
@@ -16,7 +16,7 @@ inline bool operator==(const IndirectPing& a, const IndirectPing& b) {
            a.sourcePort == b.sourcePort && a.sourceNode == b.sourceNode;
 }
 
-/// An absent payload differs from an empty one.
+/// An absent payload is not equal to an empty one.
 inline bool operator==(const Ack& a, const Ack& b) {
     return a.seqNo == b.seqNo && a.payload.has_value() == b.payload.has_value() &&
            (!a.payload || base::equal(*a.payload, *b.payload));

@@ -8,7 +8,8 @@
 
 namespace swimscope::test {
 
-/// The fields of a message as the vectors list them, kept alive for the structs that borrow them.
+/// Owns the fields of a message from the test vectors and creates message structs that point into
+/// them.
 class MessageFields {
 public:
     explicit MessageFields(const Json& fields)
@@ -77,7 +78,7 @@ private:
         return m_fields.value(key, T{});
     }
 
-    /// Long values are given by their length and the byte they repeat.
+    /// The vectors encode a long value as its length and a repeated byte.
     std::optional<base::Bytes> bytes(const std::string& key) const {
         if (m_fields.contains(key + "_len")) {
             return base::Bytes(m_fields.at(key + "_len").get<std::size_t>(),

@@ -8,7 +8,7 @@
 
 namespace swimscope::test {
 
-/// Keeps what a packet decoder delivers, with the type byte put back in front of each message.
+/// Records the messages (with their type byte restored) and faults that a packet decoder delivers.
 class PacketRecorder : public wire::PacketSink {
 public:
     void message(wire::MessageType type, base::BytesView body) override {
@@ -24,7 +24,7 @@ public:
     std::vector<wire::PacketFault> faults;
 };
 
-/// What one datagram brings.
+/// Decodes one packet and returns its messages and faults.
 inline PacketRecorder decodePacket(base::BytesView datagram, const wire::Security& security) {
     PacketRecorder recorder;
     wire::PacketDecoder().decode(datagram, security, recorder);

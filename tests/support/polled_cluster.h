@@ -12,12 +12,12 @@
 #include "engine/poller/poller.h"
 #include "engine/sim/cluster/cluster.h"
 
-/// Watchers in front of simulated clusters of real nodes.
+/// Test fixtures that run a poller against a simulated cluster of real nodes.
 namespace swimscope::test {
 
 using namespace std::chrono_literals;
 
-/// A watcher that shows every action on its way out.
+/// Wraps a poller and passes each of its actions to a callback.
 class SpyPoller final : public io::StateMachine {
 public:
     SpyPoller(poller::PollerOptions options, wire::Security security, std::uint64_t seed)
@@ -70,7 +70,7 @@ private:
 
 inline const base::Endpoint kPollerAddress{base::IpAddress::v4(192, 0, 2, 1), 7946};
 
-/// A cluster, a watcher in front of it, and everything that the watcher said.
+/// A simulated cluster with an attached poller and a log of the poller's events.
 class PolledCluster {
 public:
     struct TimedEvent {
@@ -95,7 +95,7 @@ public:
         cluster.drainActions(m_id);
         return m_lastCommand;
     }
-    /// The last word on a command, awaited for at most `ceiling` of virtual time.
+    /// Waits up to `timeout` of virtual time for the final result of a command.
     std::optional<poller::PollerResult> await(poller::PollerCommandId id,
                                               base::Duration timeout = 60s) {
         cluster.runUntil([&] { return result(id).has_value(); }, timeout);
@@ -125,7 +125,7 @@ public:
         }
         return found;
     }
-    /// The last view of an observer.
+    /// Returns the latest member view from an observer, or null.
     poller::MemberViewRef view(const std::string& observer) const {
         poller::MemberViewRef found;
         for (const auto& item : all<poller::FetchSucceeded>()) {
@@ -140,7 +140,7 @@ public:
     sim::Cluster cluster;
     SpyPoller spy;
     std::vector<TimedEvent> eventLog;
-    /// Off for long runs: events are handed to `hear` alone.
+    /// Disable for long runs, so that events go only to `onEvent`.
     bool recordsEvents = true;
     std::function<void(const poller::PollerEvent&)> onEvent;
 

@@ -7,10 +7,10 @@
 #include "engine/base/bytes.h"
 #include "tests/support/alertmanager_state.h"
 
-/// The push/pull state of Loki, Mimir, Tempo and Cortex from what it should say.
+/// Helpers that build the push/pull state of Loki, Mimir, Tempo and Cortex for tests.
 namespace swimscope::test {
 
-/// A block of snappy's that repeats nothing.
+/// Encodes bytes as a Snappy block that contains only literals.
 inline base::Bytes snappyLiteralBlock(base::BytesView bytes) {
     base::Bytes block;
     appendVarint(block, bytes.size());
@@ -24,7 +24,8 @@ inline base::Bytes snappyLiteralBlock(base::BytesView bytes) {
     return block;
 }
 
-/// `RingBuilder("collectors/ring").instance("ingester-0", "10.0.0.1:9095", 0, "eu-a").build()`.
+/// Builds ring state. Example: `RingBuilder("collectors/ring").instance("ingester-0",
+/// "10.0.0.1:9095", 0, "eu-a").build()`.
 class RingBuilder {
 public:
     explicit RingBuilder(std::string key) : m_key(std::move(key)) {}
@@ -42,7 +43,7 @@ public:
         appendProtoField(m_ring, 1, entry);
         return *this;
     }
-    /// A key of another codec, with so many bytes.
+    /// Adds a key with a different codec and a value of `size` bytes.
     RingBuilder& addOtherKey(std::string_view key, std::string_view codec, std::size_t size) {
         add(key, codec, base::Bytes(size, 0xff));
         return *this;

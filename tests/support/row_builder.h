@@ -8,10 +8,10 @@
 
 #include "engine/poller/member_view.h"
 
-/// Hand-made views for whoever reads them.
+/// Helpers that create member views by hand.
 namespace swimscope::test {
 
-/// 10.0.0.NUMBER:7946
+/// Returns 10.0.0.NUMBER:7946.
 inline base::Endpoint nodeAddress(std::uint8_t number) {
     return {base::IpAddress::v4(10, 0, 0, number), 7946};
 }

@@ -20,15 +20,15 @@ namespace swimscope::test {
 
 using namespace std::chrono_literals;
 
-/// What a peer does with one stream, given all that it was told on it so far.
+/// A scripted peer's response to the bytes received on a stream so far.
 struct StreamResponse {
     base::Bytes bytes;
     bool close = false;
-    /// Not empty: the connection breaks.
+    /// If not empty, the connection is reset with this error text.
     std::string reset;
 };
 
-/// A watcher and one peer that follows a script, in a time that jumps from deadline to deadline.
+/// Runs a poller against one scripted peer in virtual time.
 class ScriptedPeer {
 public:
     static constexpr base::Duration kRoundTrip = 2ms;
@@ -36,35 +36,35 @@ public:
     explicit ScriptedPeer(poller::PollerOptions options = {}, wire::Security security = {})
         : poller(std::move(options), std::move(security), /*seed=*/1) {}
 
-    /// Why a connection does not come about; "" takes it, "silence" says nothing.
+    /// Returns the dial error: "" accepts the connection, and "silence" never responds.
     std::function<std::string(const base::Endpoint&)> dial = [](const auto&) { return ""; };
     std::function<StreamResponse(const base::Bytes& request)> stream = [](const auto&) {
         return StreamResponse{};
     };
-    /// Datagrams that come back, at once.
+    /// Returns the packets that the peer sends back immediately.
     std::function<std::vector<base::Bytes>(const base::Endpoint& to, const base::Bytes&)> datagram =
         [](const auto&, const auto&) { return std::vector<base::Bytes>{}; };
     std::map<std::string, std::vector<base::Endpoint>> names;
-    /// How the network puts it when a connection does not come about.
+    /// Failure category reported when dialing fails.
     io::Failure dialFailure = io::Failure::Refused;
-    /// No datagram leaves.
+    /// If set, sending any packet fails with this error.
     std::optional<io::NetworkError> datagramError;
 
-    /// Streams that were asked for so far, and where the last one leads.
+    /// Number of streams opened so far, and the address of the last one.
     std::size_t streams = 0;
     base::Endpoint lastDialed;
 
     poller::Poller poller;
     base::Instant now{1h};
     std::vector<poller::PollerEvent> events;
-    /// Everything that the watcher ever wrote on streams.
+    /// All data that the poller has written to streams.
     std::vector<base::Bytes> written;
 
     void command(poller::PollerCommandId id, poller::PollerCommand command) {
         poller.command(now, id, std::move(command));
         drain();
     }
-    /// Runs until nothing is due any more, or `ceiling` is reached.
+    /// Runs until no timer is pending or `timeout` has elapsed.
     void run(base::Duration timeout = 60s) {
         const base::Instant end = now + timeout;
         for (auto due = poller.deadline(); due && *due <= end; due = poller.deadline()) {
@@ -73,7 +73,7 @@ public:
             drain();
         }
     }
-    /// What the doctor writes down about a contact.
+    /// Runs an endpoint check and returns its result.
     std::shared_ptr<const poller::EndpointCheckResult> checkEndpoint(std::string at,
                                                                      std::string name = {},
                                                                      bool checkInbound = false) {
@@ -160,7 +160,7 @@ private:
     std::map<io::ExchangeId, base::Bytes> m_received;
 };
 
-/// A member as far as a doctor sees it: bare wire, no state.
+/// Stateless fake of a member that responds to pings and push/pulls, for endpoint checks.
 struct FakeMember {
     struct Entry {
         std::string name;
@@ -174,7 +174,7 @@ struct FakeMember {
     bool udp = true;
     bool answersEmptyNames = true;
     bool refusesPushPulls = false;
-    /// Its own pings reach the watcher.
+    /// True if this member's pings reach the poller.
     bool canReachPoller = true;
 
     StreamResponse stream(const base::Bytes& request) const {
@@ -207,7 +207,8 @@ struct FakeMember {
                     node = read ? std::string(read->node) : "";
                     ping = *read;
                 } else if (type == wire::MessageType::IndirectPing) {
-                    // What is encrypted begins like one.
+                    // Decoding may fail, because an encrypted packet starts with the same byte as
+                    // an indirect ping.
                     const auto read = wire::decodeIndirectPing(body, scratch);
                     indirectTarget = read ? std::string(read->node) : "";
                 }

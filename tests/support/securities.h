@@ -9,7 +9,7 @@
 
 namespace swimscope::test {
 
-/// Security with these keys, the first as primary; none is plaintext.
+/// Creates security settings with these keys, the first being the primary. No keys means plaintext.
 inline wire::Security securityWith(const std::vector<base::Bytes>& keys, std::string label = {},
                                    std::uint8_t protocolVersion = 2) {
     wire::Security security;

@@ -9,7 +9,7 @@
 
 namespace swimscope::test {
 
-/// Hexadecimal SHA-256, as the vectors give for outputs too long to list.
+/// Returns the SHA-256 in hexadecimal, which the test vectors use for long outputs.
 inline std::string sha256Hex(base::BytesView bytes) {
     std::array<std::uint8_t, 32> digest{};
     unsigned length = 0;

@@ -7,7 +7,7 @@
 #include "engine/sim/checks/invariant_checker.h"
 #include "engine/swim/event.h"
 
-/// Hand-made events for the checkers of simulations.
+/// Creates a member for hand-made events in invariant checker tests.
 namespace swimscope::test {
 
 inline swim::Member simMember(const std::string& name, std::uint32_t incarnation, swim::State state,
@@ -16,7 +16,7 @@ inline swim::Member simMember(const std::string& name, std::uint32_t incarnation
     return {swim::Identity::create({name, address, base::asBytes(meta)}), incarnation, state, {}};
 }
 
-/// Three hosts that run and one checker with one invariant, fed by hand.
+/// Three running hosts and a checker with a single invariant, to which the test feeds events.
 template <typename Rule>
 class InvariantFixture {
 public:
@@ -31,7 +31,7 @@ public:
         }
     }
 
-    /// What host 1 reports.
+    /// Advances one second and feeds an event from host 1.
     void feed(const swim::Event& event) {
         now += std::chrono::seconds(1);
         checker.onNodeEvent(truth, 1, now, event);

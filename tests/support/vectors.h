@@ -12,13 +12,13 @@ namespace swimscope::test {
 
 using Json = nlohmann::json;
 
-/// The two library generations whose output is under tests/vectors.
+/// Returns the two memberlist versions whose output is stored in tests/vectors.
 inline const std::vector<std::string>& vectorVersions() {
     static const std::vector<std::string> kVersions = {"v0.2.2", "head"};
     return kVersions;
 }
 
-/// A generation as a part of a test's name.
+/// Converts a memberlist version to a suffix for a parameterized test name.
 struct VectorVersionName {
     template <typename Info>
     std::string operator()(const Info& info) const {
@@ -28,14 +28,14 @@ struct VectorVersionName {
 
 using BytesList = std::vector<base::Bytes>;
 
-/// A file of tests/vectors, such as "head/lzw.json". A missing or damaged file throws, which fails
-/// the test that asked for it.
+/// Loads a file from tests/vectors, such as "head/lzw.json". Throws if it is missing or invalid,
+/// which fails the test.
 inline Json loadVectors(const std::string& file) {
     std::ifstream stream(std::string(SWIMSCOPE_VECTORS) + "/" + file);
     return Json::parse(stream);
 }
 
-/// The cases of a file, by value, so that a loop over them keeps them alive.
+/// Returns the test cases of a file. Returned by value so that a range-for keeps them alive.
 inline Json loadCases(const std::string& file, const char* list = "vectors") {
     Json vectors = loadVectors(file).at(list);
     if (vectors.empty()) {
@@ -44,7 +44,7 @@ inline Json loadCases(const std::string& file, const char* list = "vectors") {
     return vectors;
 }
 
-/// The bytes of a hexadecimal JSON string; null gives none.
+/// Decodes a hexadecimal JSON string. Null yields empty bytes.
 inline base::Bytes hexBytes(const Json& value) {
     base::Bytes out;
     if (!value.is_null() && !base::fromHex(value.get<std::string>(), out)) {
@@ -53,7 +53,8 @@ inline base::Bytes hexBytes(const Json& value) {
     return out;
 }
 
-/// The pseudo random input of the vectors: x = x * 1664525 + 1013904223, the top byte of each x.
+/// Generates the pseudorandom input of the vectors: the top byte of each x = x * 1664525 +
+/// 1013904223.
 inline base::Bytes lcgBytes(std::uint32_t seed, std::size_t length) {
     base::Bytes out(length);
     for (std::uint8_t& byte : out) {

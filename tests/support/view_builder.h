@@ -12,7 +12,7 @@
 
 namespace swimscope::test {
 
-/// An address of its own for each name, the same in every view.
+/// Derives a stable address from a node name.
 inline base::Endpoint addressForName(const std::string& name) {
     std::uint32_t sum = 2166136261u;
     for (const char letter : name) {
@@ -24,7 +24,8 @@ inline base::Endpoint addressForName(const std::string& name) {
         7946};
 }
 
-/// A view as a sentence: `ViewBuilder("api-02").at(3s).alive("api-02").dead("db-3", 4).build()`.
+/// Fluent builder for member views. Example:
+/// `ViewBuilder("api-02").at(3s).alive("api-02").dead("db-3", 4).build()`.
 class ViewBuilder {
 public:
     explicit ViewBuilder(std::string observer) {
@@ -61,7 +62,7 @@ public:
         return *this;
     }
 
-    // What follows changes the last row.
+    // The following methods modify the row that was added last.
     ViewBuilder& meta(std::string_view text) {
         return edit([&](IdentityFields& fields) { fields.meta = base::toBytes(text); });
     }
@@ -80,7 +81,7 @@ public:
         m_view.userState = std::move(state);
         return *this;
     }
-    /// With this one of our keys, from 0.
+    /// Marks the view as decrypted with the key at this keyring index.
     ViewBuilder& encrypted(std::size_t key = 0) {
         m_view.encrypted = true;
         m_view.keyIndex = key;
@@ -129,7 +130,7 @@ private:
     }
 
     poller::MemberView m_view;
-    /// Of the last row.
+    /// Name of the row that was added last.
     std::string m_name;
 };
 

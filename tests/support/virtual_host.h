@@ -16,7 +16,7 @@ namespace swimscope::test {
 
 using namespace std::chrono_literals;
 
-/// A delegate whose answers are plain fields.
+/// Delegate whose return values are set through public fields.
 class FakeDelegate : public swim::Delegate {
 public:
     base::Bytes meta;
@@ -54,7 +54,7 @@ public:
     bool checksMerge() const override { return mergeCheckEnabled || mergeVeto; }
 };
 
-/// What a test may choose about a node.
+/// Configuration of a test node.
 struct HostConfig {
     std::string name;
     swim::Options options = swim::Options::preset(swim::Timing::Local);
@@ -62,11 +62,11 @@ struct HostConfig {
     std::string label;
     std::string meta;
     std::uint64_t seed = 1;
-    /// Used instead of an address of the network's choice.
+    /// Overrides the address that the network would assign.
     std::optional<base::Endpoint> address;
 };
 
-/// One node with everything it said.
+/// A test node with a log of all its events.
 class Host {
 public:
     FakeDelegate delegate;

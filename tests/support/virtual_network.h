@@ -13,12 +13,12 @@
 
 namespace swimscope::test {
 
-/// Nodes on a network in memory, with addresses that it chooses.
+/// In-memory network that creates swim nodes and assigns their addresses.
 class VirtualNetwork : public io::MemoryNetwork {
 public:
     VirtualNetwork() : MemoryNetwork(99) {}
 
-    /// Shared by the nodes added from then on; nothing gives each its own.
+    /// Pools shared by nodes that are added later. If null, each node has its own.
     std::shared_ptr<swim::SharedPools> pools;
 
     Host& add(HostConfig config) {
@@ -81,7 +81,7 @@ public:
         return MemoryNetwork::exchange(host.address, from, request);
     }
 
-    /// Every host that is up lists exactly `count` living members.
+    /// Returns true if every running host that has not left lists exactly `count` live members.
     bool converged(std::size_t count) const {
         for (const auto& host : m_hosts) {
             if (host->up && !host->node->hasLeft() && host->node->liveCount() != count) {

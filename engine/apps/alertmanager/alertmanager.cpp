@@ -18,7 +18,8 @@ base::Bytes serialized(const Pb& pb) {
 }
 
 std::optional<WallTime> wallTime(bool present, const alertmanager::TimePb& time) {
-    // The year 9999 is protobuf's own bound; beyond it the clock's range would overflow.
+    // Protobuf allows timestamps up to the year 9999, which would overflow the system clock's
+    // range.
     constexpr std::int64_t kLastSecond = 9'000'000'000;
     if (!present || time.seconds() < -kLastSecond || time.seconds() > kLastSecond) {
         return std::nullopt;

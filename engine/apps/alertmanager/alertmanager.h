@@ -10,8 +10,8 @@
 #include "engine/base/bytes.h"
 #include "engine/base/result.h"
 
-/// What Alertmanager says over memberlist (protocol.md 9), and Grafana, which runs one Alertmanager
-/// for each of its organisations; read for display.
+/// Decodes, for display, the gossip messages of Alertmanager (protocol.md 9) and of Grafana, which
+/// runs one Alertmanager per organization.
 namespace swimscope::apps {
 
 /// One user message, or one element of a push/pull state.
@@ -21,21 +21,21 @@ struct AlertmanagerPart {
     base::Bytes data;
 };
 
-/// What the key of a part says.
+/// The parsed key of an AlertmanagerPart.
 struct AlertmanagerKey {
     enum class Kind : std::uint8_t { Notifications, Silences, Flushes };
     Kind kind = Kind::Notifications;
-    /// Number of Grafana's organisation; "" in Alertmanager, which has none.
+    /// Grafana organization ID. Empty for standalone Alertmanager.
     std::string organization;
 };
-/// "nfl" and "sil" are Alertmanager's; "notificationlog:1", "silences:1" and "flushlog:1"
-/// Grafana's, with the organisation (grafana/alerting, notify/grafana_alertmanager.go). Nothing for
-/// any other.
+/// Parses Alertmanager's keys "nfl" and "sil" and Grafana's keys "notificationlog:1", "silences:1"
+/// and "flushlog:1", where the number is the organization (grafana/alerting,
+/// notify/grafana_alertmanager.go). Returns nullopt for other keys.
 std::optional<AlertmanagerKey> parsePartKey(std::string_view key);
 
 struct AlertmanagerMatcher {
     std::string name;
-    /// "=", "=~", "!=", "!~", or "?" for a kind not known here.
+    /// "=", "=~", "!=", "!~", or "?" for an unknown matcher type.
     std::string relation;
     std::string pattern;
 };
@@ -50,7 +50,7 @@ struct AlertmanagerSilence {
     std::optional<WallTime> expiresAt;
     std::string createdBy;
     std::string comment;
-    /// As in the key of its part, which decodeSilences() does not see.
+    /// Grafana organization ID from the part's key. Not set by decodeSilences().
     std::string organization;
 };
 
@@ -62,20 +62,20 @@ struct AlertmanagerNotification {
     std::optional<WallTime> expiresAt;
     std::size_t firing = 0;
     std::size_t resolved = 0;
-    /// As in the key of its part, which decodeNotifications() does not see.
+    /// Grafana organization ID from the part's key. Not set by decodeNotifications().
     std::string organization;
 };
 
 base::Bytes encode(const AlertmanagerPart& part);
 base::Bytes encodeFullState(const std::vector<AlertmanagerPart>& parts);
 
-/// An error unless the bytes are a part with a known key: any protobuf could be read as some part,
-/// so the key is what tells Alertmanager's and Grafana's from other programs' messages.
+/// Decodes a user message. Fails unless the key is known, because many unrelated protobuf messages
+/// would also parse as a part.
 base::Result<AlertmanagerPart> decodePart(base::BytesView bytes);
-/// A push/pull user state. Unknown keys are kept.
+/// Decodes a push/pull user state, including parts with unknown keys.
 base::Result<std::vector<AlertmanagerPart>> decodeFullState(base::BytesView bytes);
 
-/// The first `most` records of a part's data. An error at the first damaged one.
+/// Decodes the first `limit` records of a part's data. Fails on the first malformed record.
 base::Result<std::vector<AlertmanagerSilence>> decodeSilences(
     base::BytesView data, std::size_t limit = kMaxAlertmanagerRecords);
 base::Result<std::vector<AlertmanagerNotification>> decodeNotifications(

@@ -11,7 +11,7 @@ namespace swimscope::apps {
 
 namespace {
 
-/// The next pair, cut off the front of a state.
+/// Decodes the first pair in `state` and advances `state` past it.
 std::optional<DskitPair> takePair(base::BytesView& state) {
     constexpr std::size_t kLength = 4;
     if (state.size() < kLength) {
@@ -51,8 +51,8 @@ std::vector<DskitPair> decodeDskitState(base::BytesView bytes) {
     return pairs;
 }
 
-/// A ring is a map and nothing else, so it is read entry by entry: an empty entry of two bytes
-/// would take fifty times as much in a message of all.
+/// Parses the ring's map entry by entry to bound memory use. In a fully parsed message, an empty
+/// two-byte entry would take fifty times that size.
 std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::size_t limit) {
     constexpr std::uint8_t kEntry = 0x0a;
     const auto inflated = base::snappyDecompress(value, kMaxProtobuf);

@@ -8,39 +8,39 @@
 #include "engine/apps/protobuf_limits.h"
 #include "engine/base/bytes.h"
 
-/// What dskit says over memberlist, on which Loki, Mimir, Tempo and Cortex stand: keys with values,
-/// among them the rings by which their instances share work. Read for display.
+/// Decodes, for display, the key-value store that dskit (Loki, Mimir, Tempo, Cortex) gossips over
+/// memberlist, including its hash rings.
 namespace swimscope::apps {
 
 /// One user message, or one element of a push/pull state.
 struct DskitPair {
-    /// "collectors/ring", for one.
+    /// For example, "collectors/ring".
     std::string key;
-    /// As its codec wrote it.
+    /// The value as encoded by `codec`.
     base::Bytes value;
     std::string codec;
     bool deleted = false;
 };
 
-/// The codec whose values decodeRing() reads.
+/// Name of the codec whose values decodeRing() can decode.
 inline constexpr const char* kRingCodec = "ringDesc";
 
 struct RingInstance {
     std::string id;
-    /// Where it takes work; another port than that of its gossip.
+    /// Service address of the instance. Its port differs from the gossip port.
     std::string address;
-    /// "ACTIVE", "LEAVING", "PENDING", "JOINING", "LEFT", or "?" for one not known here.
+    /// "ACTIVE", "LEAVING", "PENDING", "JOINING", "LEFT", or "?" for an unknown state.
     std::string state;
-    /// "" where there are no zones.
+    /// Empty if zones are not used.
     std::string zone;
     bool readOnly = false;
 };
 
-/// A push/pull user state: pairs with their lengths before them, at most kMaxDskitPairs. What is
-/// behind the first damage is left out; nothing when that is everything.
+/// Decodes a push/pull user state of length-prefixed pairs. Stops at the first malformed pair or
+/// after kMaxDskitPairs.
 std::vector<DskitPair> decodeDskitState(base::BytesView bytes);
 
-/// The first `most` instances of a ring; nothing when it is damaged.
+/// Decodes the first `limit` instances of a ring. Returns nullopt if the value is malformed.
 std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::size_t limit);
 
 }  // namespace swimscope::apps

@@ -10,9 +10,10 @@ namespace swimscope::apps {
 
 namespace {
 
-/// "SWSC" read as a little endian number.
+/// "SWSC" as a little-endian number.
 constexpr std::uint32_t kMagic = 0x43535753;
-/// Field 1 as fixed32, then the number: protobuf writes fields in order, so these come first.
+/// The tag of field 1 (fixed32) followed by kMagic. Protobuf writes fields in order, so every
+/// envelope starts with these bytes.
 constexpr std::array<std::uint8_t, 5> kMarker{0x0d, 'S', 'W', 'S', 'C'};
 
 template <typename T>
@@ -56,7 +57,7 @@ base::Result<Envelope> decodeEnvelope(base::BytesView bytes) {
     Envelope envelope;
     envelope.id = base::toBytes(std::string_view(pb.id()));
     envelope.sender = pb.sender();
-    // A peer may claim any number; the clock's own range is narrower, and overflow is undefined.
+    // Clamp the untrusted timestamp, because overflowing the clock's range is undefined behavior.
     constexpr std::int64_t kMaxTimestampMicros = 4'000'000'000'000'000;
     const std::int64_t sentAt =
         std::clamp<std::int64_t>(pb.sent_at_us(), -kMaxTimestampMicros, kMaxTimestampMicros);

@@ -8,24 +8,24 @@
 
 namespace swimscope::apps {
 
-/// One message of ours with what its receiver wants to know about it.
+/// A user message from Swimscope, wrapped with its sender, timestamp and content type.
 struct Envelope {
-    /// Raw bytes, usually 8; the same id twice is the same message heard twice.
+    /// Message ID used for deduplication, usually 8 bytes.
     base::Bytes id;
     std::string sender;
-    /// Kept to the microsecond.
+    /// Encoded with microsecond precision.
     std::chrono::system_clock::time_point sentAt;
     std::string contentType;
-    /// Whoever hears it first is asked to gossip it on.
+    /// Asks each receiver to rebroadcast the message on first receipt.
     bool rebroadcast = false;
     base::Bytes bytes;
 };
 
 base::Bytes encode(const Envelope& envelope);
 
-/// True when the bytes start with our marker; cheap, and false for any other program's message.
+/// Returns true if the bytes start with the Swimscope marker. Does not parse the message.
 bool hasEnvelopeMarker(base::BytesView bytes);
-/// An error when the marker is missing or the rest is damaged.
+/// Decodes an envelope. Fails if the marker is missing or the message is malformed.
 base::Result<Envelope> decodeEnvelope(base::BytesView bytes);
 
 }  // namespace swimscope::apps

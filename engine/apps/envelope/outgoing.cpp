@@ -8,7 +8,7 @@ namespace {
 
 constexpr std::size_t kIdBytes = 8;
 
-/// Of a field with so many bytes in it: its number, its length, itself.
+/// Returns the encoded size of a protobuf bytes field, including its tag and length prefix.
 std::size_t fieldSize(std::size_t bytes) {
     std::size_t lengthBytes = 1;
     for (std::size_t rest = bytes >> 7; rest > 0; rest >>= 7) {
@@ -37,13 +37,13 @@ std::size_t envelopeLimit(std::size_t capacity, const std::string& sender,
     apps::Envelope empty;
     empty.id.assign(kIdBytes, 0xff);
     empty.sender = sender;
-    // Every time from 2006 to 2112 takes as many bytes as this one.
+    // All timestamps from 2006 to 2112 have the same encoded size as this one.
     empty.sentAt = std::chrono::system_clock::time_point(std::chrono::hours(24 * 365 * 60));
     empty.contentType = contentType;
     empty.rebroadcast = rebroadcast;
     const std::size_t overhead = apps::encode(empty).size();
     std::size_t payload = capacity > overhead ? capacity - overhead : 0;
-    // What the field costs shrinks at most by its own length bytes.
+    // The loop runs only a few times, because the field's tag and length prefix are short.
     while (payload > 0 && overhead + fieldSize(payload) > capacity) {
         --payload;
     }

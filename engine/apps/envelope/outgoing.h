@@ -10,12 +10,12 @@
 
 namespace swimscope::apps {
 
-/// One of our messages, with a fresh id.
+/// Creates an envelope with a new random ID.
 apps::Envelope makeEnvelope(base::Random& random, const std::string& sender,
                             base::BytesView payload, std::string_view contentType,
                             std::chrono::system_clock::time_point wallClock);
 
-/// The largest payload whose envelope fits `room` bytes; 0 when not even an empty one does.
+/// Returns the largest payload size whose envelope fits in `capacity` bytes, or 0 if none fits.
 std::size_t envelopeLimit(std::size_t capacity, const std::string& sender,
                           std::string_view contentType, bool rebroadcast);
 

@@ -8,13 +8,12 @@
 
 namespace swimscope::apps {
 
-/// The ids of the last messages, so that one heard by gossip and by push is shown once. Bounded:
-/// the id that was first noted longest ago is forgotten first.
+/// Bounded set of recent message IDs, used to drop duplicates. Evicts the oldest ID first.
 class SeenIds {
 public:
     explicit SeenIds(std::size_t capacity = kMaxSeenIds) : m_capacity(capacity) {}
 
-    /// True when the id is new; it is remembered from now on.
+    /// Records an ID. Returns true if it is new.
     bool insert(const base::Bytes& id) {
         if (m_capacity == 0 || !m_ids.insert(id).second) {
             return m_capacity == 0;

@@ -37,7 +37,7 @@ double planeDistance(const Coordinate& a, const Coordinate& b) {
     return std::sqrt(sum);
 }
 
-/// Without the adjustments, not cut.
+/// Returns the distance in seconds without the adjustment terms.
 double rawDistance(const Coordinate& a, const Coordinate& b) {
     return planeDistance(a, b) + a.height + b.height;
 }

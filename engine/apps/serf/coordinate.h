@@ -12,7 +12,7 @@
 
 namespace swimscope::apps {
 
-/// A place in Serf's map of round-trip times (protocol.md 8.4); all in seconds.
+/// A Vivaldi network coordinate as used by Serf (protocol.md 8.4). Distances are in seconds.
 struct Coordinate {
     std::vector<double> vec = std::vector<double>(8, 0.0);
     double error = 1.5;
@@ -20,15 +20,17 @@ struct Coordinate {
     double height = 1e-5;
 };
 
-/// The estimated round trip between two places, cut to whole nanoseconds.
+/// Returns the estimated round-trip time between two coordinates, truncated to nanoseconds.
 base::Duration distance(const Coordinate& a, const Coordinate& b);
 
-/// What a Serf agent's ack carries: the ping version and the coordinate.
+/// Encodes the payload of a Serf ack: the ping protocol version followed by the coordinate.
 base::Bytes encodeAckPayload(const Coordinate& coordinate);
-/// An error for another ping version, damaged bytes, or numbers that are not finite.
+/// Decodes a Serf ack payload. Fails on an unknown ping version, malformed data or non-finite
+/// values.
 base::Result<Coordinate> decodeAckPayload(base::BytesView payload);
 
-/// Our own place, moved by each measured round trip: the Vivaldi algorithm as Serf tunes it.
+/// Maintains the local node's network coordinate with the Vivaldi algorithm, using Serf's
+/// parameters.
 class CoordinateClient {
 public:
     explicit CoordinateClient(std::uint64_t seed) : m_random(seed) {}
@@ -36,9 +38,10 @@ public:
         : m_coordinate(std::move(start)), m_random(seed) {}
 
     const Coordinate& coordinate() const { return m_coordinate; }
-    /// False, and nothing changed, for another dimension or an rtt outside 0 to 10 s.
+    /// Updates the coordinate from an RTT sample. Returns false without changes if the dimensions
+    /// differ or `rtt` is outside 0 to 10 s.
     bool update(const std::string& node, const Coordinate& other, base::Duration rtt);
-    /// The node is gone: its latency samples are dropped.
+    /// Discards the latency samples of a removed node.
     void forgetNode(const std::string& node) { m_samples.erase(node); }
 
 private:

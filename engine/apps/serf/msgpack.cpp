@@ -75,7 +75,7 @@ bool Unpacker::readCollectionHeader(wire::MsgpackReader::StructForm expected,
         count = 0;
         return true;
     }
-    // Every element takes at least one byte, so a count that cannot be true costs nothing.
+    // Each element takes at least one byte, so an impossible count can be rejected up front.
     return m_reader.readStruct(form, count) && form == expected && count <= m_reader.remaining();
 }
 

@@ -11,8 +11,8 @@
 
 namespace swimscope::apps {
 
-/// Appends msgpack of unforeseen size, in the forms that wire's writer uses for messages whose size
-/// is bounded beforehand, plus the arrays, wide maps and floats that only Serf sends.
+/// Appends msgpack values to a growing buffer. Uses the same encodings as wire::MsgpackWriter and
+/// adds the arrays, large maps and floats that only Serf needs.
 class Packer {
 public:
     explicit Packer(base::Bytes& out) : m_out(out) {}
@@ -21,7 +21,7 @@ public:
     void array(std::size_t items) { header(0x90, 0xdc, items); }
     void text(std::string_view value);
     void bytes(base::BytesView value) { text(base::asText(value)); }
-    /// Absent and empty byte strings are nil.
+    /// Writes nil if `value` is empty, otherwise the bytes.
     void bytesOrNil(base::BytesView value);
     void nil() { m_out.push_back(0xc0); }
     void boolean(bool value) { m_out.push_back(value ? 0xc3 : 0xc2); }
@@ -35,16 +35,16 @@ private:
     base::Bytes& m_out;
 };
 
-/// Reads msgpack values of a Serf message one after another; every read returns false on bytes that
-/// do not fit. Text and byte strings are copied out: Serf's messages are small and live on.
+/// Sequential msgpack reader for Serf messages. Every read returns false on malformed or mismatched
+/// input. Strings are copied, because Serf messages are small and outlive the input buffer.
 class Unpacker {
 public:
     explicit Unpacker(base::BytesView bytes) : m_reader(bytes), m_all(bytes) {}
 
-    /// Calls `field` once per key; it must consume the value and return false to fail. Nil is a map
-    /// without fields.
+    /// Reads a map and calls `field` for each key. The callback must consume the value, or return
+    /// false to abort. Nil is read as an empty map.
     bool map(const std::function<bool(std::string_view key)>& field);
-    /// Calls `item` once per element, which it must consume. Nil is an empty array.
+    /// Reads an array and calls `item` to consume each element. Nil is read as an empty array.
     bool array(const std::function<bool()>& item);
     bool read(std::string& out);
     bool read(base::Bytes& out);
@@ -54,13 +54,13 @@ public:
     bool read(std::uint32_t& out) { return readUnsigned(UINT32_MAX, out); }
     bool read(std::uint16_t& out) { return readUnsigned(UINT16_MAX, out); }
     bool read(std::uint8_t& out) { return readUnsigned(UINT8_MAX, out); }
-    /// A float64 or float32; an integer is no float.
+    /// Reads a float64 or float32. Integers are rejected.
     bool read(double& out);
     bool skip() { return m_reader.skip(); }
-    /// True, having moved over it, when the next value is nil.
+    /// Consumes the next value and returns true if it is nil.
     bool takeNil();
 
-    /// Bytes behind what was read so far.
+    /// Returns the bytes that have not been read yet.
     base::BytesView rest() const { return m_all.last(m_reader.remaining()); }
 
 private:

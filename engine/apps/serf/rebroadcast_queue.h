@@ -7,20 +7,20 @@
 
 namespace swimscope::apps {
 
-/// Serf messages waiting to be gossiped: one queue each for intents, queries and user events, drawn
-/// in this order (protocol.md 8.3). Nothing in them ever replaces anything.
+/// Serf's three broadcast queues for intents, queries and user events, drained in that order
+/// (protocol.md 8.3). Queued messages never invalidate each other.
 class RebroadcastQueue {
 public:
     enum class Kind { Intents, Queries, UserEvents };
 
-    /// False, and not queued, when the message is so large that it might never fit a datagram.
+    /// Queues a message. Returns false if it is too large to be sure to fit in a packet.
     bool queue(Kind kind, base::Bytes message, swim::BroadcastQueue::Ticket ticket = 0);
-    /// Messages whose lengths plus `overhead` each fit `limit` bytes.
+    /// Appends as many messages to `out` as fit in `limit` bytes, counting `overhead` for each.
     void draw(std::size_t overhead, std::size_t limit, std::uint32_t transmitLimit,
               std::vector<base::Bytes>& out);
     bool empty() const;
     std::size_t size() const;
-    /// True when the message queued under this ticket has been told as often as it ever will.
+    /// Returns true if the message with this ticket has finished its retransmissions.
     bool isFinished(swim::BroadcastQueue::Ticket ticket);
 
 private:

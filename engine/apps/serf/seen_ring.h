@@ -8,14 +8,14 @@
 
 namespace swimscope::apps {
 
-/// Serf's filter against hearing an event or a query twice: a ring over Lamport time (protocol.md
-/// 8.3). What is older than the ring is dropped unseen, for it may well have been seen.
+/// Serf's duplicate filter for events and queries: a ring buffer indexed by Lamport time
+/// (protocol.md 8.3). Messages older than the ring are dropped as possible duplicates.
 class SeenRing {
 public:
     SeenRing() : m_slots(kSeenSlots) {}
 
-    /// True at first sight of `identity` at `ltime`, with the clock at `now`; remembered from then
-    /// on.
+    /// Records a message with Lamport time `ltime`. Returns true if it is new. `now` is the current
+    /// Lamport time.
     bool insert(std::uint64_t ltime, std::uint64_t now, const base::Bytes& identity) {
         if (now > kSeenSlots && ltime < now - kSeenSlots) {
             return false;

@@ -10,7 +10,7 @@ namespace swimscope::apps {
 
 namespace {
 
-/// An agent answers at once or, after this, not at all.
+/// Query timeout, after which an agent no longer responds.
 constexpr std::chrono::nanoseconds kTimeout = std::chrono::seconds(5);
 constexpr std::string_view kConflictQuery = "_serf_conflict";
 

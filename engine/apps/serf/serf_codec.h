@@ -8,7 +8,8 @@
 
 namespace swimscope::apps {
 
-// Encoders give the type byte and the body, keys sorted, in the forms of protocol.md section 11.
+// The encoders return the type byte followed by the body, with sorted keys, as specified in
+// protocol.md section 11.
 base::Bytes encode(const SerfJoin& message);
 base::Bytes encode(const SerfLeave& message);
 base::Bytes encode(const SerfUserEvent& message);
@@ -16,12 +17,12 @@ base::Bytes encode(const SerfQuery& message);
 base::Bytes encode(const SerfQueryResponse& message);
 base::Bytes encode(const SerfRelay& message);
 
-/// What Serf holds against kUserEventLimit: name and payload with what is around them, under the
-/// largest time that clocks can reach.
+/// Returns the encoded size that Serf checks against kUserEventLimit, assuming the largest possible
+/// Lamport time.
 std::size_t userEventSize(std::string_view name, std::size_t payloadBytes);
 
-// Decoders read a body, without its type byte, with the tolerance of protocol.md 1.4; bytes after
-// the map are ignored.
+// The decoders take a body without its type byte and are as lenient as protocol.md 1.4 describes.
+// Trailing bytes are ignored.
 base::Result<SerfJoin> decodeSerfJoin(base::BytesView body);
 base::Result<SerfLeave> decodeSerfLeave(base::BytesView body);
 base::Result<SerfUserEvent> decodeSerfUserEvent(base::BytesView body);

@@ -5,7 +5,8 @@
 
 namespace swimscope::apps {
 
-// Payloads of key queries and of their responses; both carry a type byte of their own inside.
+// Codecs for the payloads of key queries and their responses. Each payload starts with its own type
+// byte.
 base::Bytes encode(const SerfKeyRequest& message);
 base::Bytes encode(const SerfKeyResponse& message);
 base::Result<SerfKeyRequest> decodeSerfKeyRequest(base::BytesView payload);

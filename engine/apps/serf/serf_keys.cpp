@@ -34,7 +34,7 @@ KeyQueryResult listKeys(const wire::Keyring& ring) {
     for (const base::Bytes& key : ring.keys()) {
         result.response.keys.push_back(base::toBase64(key));
     }
-    // The response around it takes some room of the same limit.
+    // Reserve space for the enclosing query response, which counts toward the same limit.
     constexpr std::size_t kMaxResponseBytes = kQueryResponseLimit - 200;
     const std::size_t all = result.response.keys.size();
     while (result.response.keys.size() > 1 && encode(result.response).size() > kMaxResponseBytes) {

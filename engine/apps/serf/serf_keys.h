@@ -9,19 +9,19 @@
 
 namespace swimscope::apps {
 
-/// True for the four queries that operate on gossip keys; their payloads must never be shown.
+/// Returns true for the four gossip key queries, whose payloads must never be displayed.
 bool isKeyQuery(std::string_view name);
 
 struct KeyQueryResult {
     SerfKeyResponse response;
-    /// To be done on our node before the response is sent.
+    /// Command to run on the local node before the response is sent.
     std::optional<swim::Command> command;
 };
 
-/// What to do and to answer to a key query (protocol.md 8.5). A member that does not follow is cut
-/// off by the next rotation, and one that does not respond fails the operator's command. A ring
-/// without keys is left alone: a first key would switch encryption on, which the others lack.
-/// `ring` may be null, which is an empty one.
+/// Returns the response to a key query and the keyring change to apply (protocol.md 8.5). A member
+/// that ignores key changes is isolated by the next rotation, and a missing response fails the
+/// operator's command. A null or empty `ring` is never modified, because a first key would enable
+/// encryption on this node only.
 KeyQueryResult answerKeyQuery(std::string_view name, base::BytesView payload,
                               const wire::Keyring* ring);
 

@@ -10,7 +10,7 @@ namespace swimscope::apps {
 namespace {
 
 constexpr base::Duration kRecentIntentTimeout = std::chrono::minutes(5);
-/// Several table exchanges.
+/// Long enough for several push/pull intervals.
 constexpr base::Duration kReapedRetention = std::chrono::minutes(5);
 
 bool isLiveStatus(SerfStatus status) {

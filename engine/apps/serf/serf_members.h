@@ -13,59 +13,60 @@
 namespace swimscope::apps {
 
 enum class SerfStatus : std::uint8_t { Alive = 1, Leaving = 2, Left = 3, Failed = 4 };
-/// "alive", "leaving", "left", "failed".
+/// Returns "alive", "leaving", "left" or "failed".
 const char* serfStatusName(SerfStatus status);
 
-/// Serf's own view of the members, apart from memberlist's (protocol.md 8.3): memberlist cannot
-/// tell a node that left from one that failed, so leaving nodes announce it by an intent first.
-/// Intents count only with a Lamport time above that of the last one about the same member. Who is
-/// gone is kept for some minutes after memberlist has forgotten it, for somebody may know better
-/// how it went, or ask us.
+/// Tracks the Serf status of each member, separately from its memberlist state (protocol.md 8.3).
+/// Serf distinguishes a graceful leave from a failure by a preceding leave intent. An intent
+/// applies only if its Lamport time exceeds that of the member's previous intent. Reaped members
+/// are retained for a few minutes, so that late intents apply and peers can still learn of the
+/// leave.
 class SerfMembers {
 public:
     enum class IntentAction {
         Ignore,
-        /// News: to be gossiped on as it came.
+        /// The intent is new and must be rebroadcast unchanged.
         Rebroadcast,
-        /// Somebody says that we leave, and we do not: to be answered with a join intent.
+        /// A false leave intent for the local node, which must be refuted with a join intent.
         Refute,
     };
 
     explicit SerfMembers(std::string self) : m_self(std::move(self)) {}
 
-    // What memberlist says.
+    // Handlers for memberlist events.
     void handleJoined(base::Instant now, const std::string& name);
     void handleDeadOrLeft(const std::string& name);
     void handleReaped(base::Instant now, const std::string& name);
 
     IntentAction handleLeaveIntent(base::Instant now, const SerfLeave& intent);
     IntentAction handleJoinIntent(base::Instant now, const SerfJoin& intent);
-    /// Must come before our leave intent is told to anybody: it comes back to us within a gossip
-    /// interval, and would be refuted.
+    /// Marks the local node as leaving. Call before sending the leave intent; otherwise the node
+    /// would refute its own intent when it is gossiped back.
     void markSelfLeaving(std::uint64_t ltime);
 
-    /// Nothing for a member never heard of.
+    /// Returns the member's status, or nullopt for an unknown member.
     std::optional<SerfStatus> status(std::string_view name) const;
     std::uint64_t statusLTime(std::string_view name) const;
-    /// Who has left, by name, and the time of the intent by which it did; so many at most.
+    /// Returns up to `limit` members that have left, each with the Lamport time of its leave
+    /// intent.
     std::map<std::string, std::uint64_t> leftMembers(base::Instant now, std::size_t limit);
     std::size_t size() const { return m_members.size(); }
     bool hasLivePeers() const;
-    /// Names of others that live, so many at most.
+    /// Returns the names of up to `limit` live members, excluding the local node.
     std::vector<std::string> livePeers(std::size_t limit) const;
-    /// Moves the changes since the last call into `out`, behind what it holds.
+    /// Appends the status changes since the last call to `out`.
     void takeChanges(std::vector<AppEvent>& out);
 
 private:
     struct Row {
         SerfStatus status = SerfStatus::Alive;
         std::uint64_t ltime = 0;
-        /// When memberlist forgot it.
+        /// Time at which memberlist reaped the member.
         std::optional<base::Instant> reapedAt = {};
         /// Removed with `force-leave -prune`. Agents erase such a member, so left() omits it.
         bool pruned = false;
     };
-    /// An intent about a node that memberlist has not told us of yet.
+    /// A buffered intent for a node that memberlist has not reported yet.
     struct RecentIntent {
         std::uint64_t ltime = 0;
         bool leave = false;

@@ -8,7 +8,7 @@
 
 #include "engine/base/bytes.h"
 
-/// One plain struct per Serf message (protocol.md 8.2).
+/// Structs for the Serf message types (protocol.md 8.2).
 namespace swimscope::apps {
 
 /// First byte of a Serf message.
@@ -24,10 +24,10 @@ enum class SerfType : std::uint8_t {
     KeyResponse = 8,
     Relay = 9,
 };
-/// "leave intent", "join intent", "state", "user event", ...; "unknown" for anything else.
+/// Returns a display name such as "leave intent" or "user event", or "unknown" for an invalid type.
 const char* serfTypeName(std::uint8_t type);
 
-/// Bits of a query's flags; the first one in a response says that it is an acknowledgement.
+/// Query flags. In a response, kSerfFlagAck marks an acknowledgment.
 inline constexpr std::uint32_t kSerfFlagAck = 1;
 inline constexpr std::uint32_t kSerfFlagNoBroadcast = 2;
 
@@ -52,7 +52,7 @@ struct SerfUserEvent {
 struct SerfQuery {
     std::uint64_t ltime = 0;
     std::uint32_t id = 0;
-    /// Where responses go.
+    /// Address to which responses are sent.
     base::Bytes addr;
     std::uint16_t port = 0;
     std::string sourceNode;
@@ -72,25 +72,25 @@ struct SerfQueryResponse {
     base::Bytes payload;
 };
 
-/// A message that somebody asks us to pass on to `destAddr` as it is.
+/// A request to forward a message unchanged to `destAddr`.
 struct SerfRelay {
     base::Bytes destAddr;
     std::uint16_t destPort = 0;
     std::string zone;
     std::string destName;
-    /// With its type byte.
+    /// The message to forward, including its type byte.
     base::Bytes inner;
 };
 
 struct SerfKeyRequest {
-    /// Raw; empty in list-keys. Never shown.
+    /// Raw key bytes, empty for list-keys. Must never be displayed.
     base::Bytes key;
 };
 
 struct SerfKeyResponse {
     bool result = false;
     std::string message;
-    /// Base64; only in the answer to list-keys. Never shown.
+    /// Base64-encoded keys, set only in a list-keys response. Must never be displayed.
     std::vector<std::string> keys;
     std::string primaryKey;
 };
@@ -110,7 +110,7 @@ struct SerfPushPull {
     std::map<std::string, std::uint64_t> statusLTimes;
     std::vector<std::string> leftMembers;
     std::uint64_t eventLTime = 0;
-    /// The sender's ring: most slots are nothing.
+    /// The sender's user event ring buffer. Most slots are empty.
     std::vector<std::optional<SerfEventSlot>> events;
     std::uint64_t queryLTime = 0;
 };

@@ -21,7 +21,8 @@ namespace swimscope::apps {
 namespace {
 
 constexpr swim::BroadcastQueue::Ticket kLeaveTicket = 1;
-// How long the leave intent may take to be told, and the pause for it to spread (protocol.md 8.5).
+// Timeout for broadcasting the leave intent, and the delay that follows to let it propagate
+// (protocol.md 8.5).
 constexpr base::Duration kLeaveBroadcastTimeout = std::chrono::seconds(5);
 constexpr base::Duration kLeavePropagateDelay = std::chrono::seconds(1);
 constexpr std::string_view kPingQuery = "_serf_ping";
@@ -42,7 +43,7 @@ SerfProtocol::SerfProtocol(AppOptions options)
       m_random(options.seed),
       m_members(options.nodeName),
       m_coordinates(options.seed) {
-    // Tags that cannot be metadata are left out, which tags() shows.
+    // Tags that cannot be encoded are dropped. Callers can detect this through tags().
     (void)setTags(std::move(options.tags));
     m_rawMeta = std::move(options.meta);
 }
@@ -137,7 +138,8 @@ bool SerfProtocol::handleSerfMessage(base::BytesView bytes) {
         case SerfType::KeyRequest:
         case SerfType::KeyResponse:
         case SerfType::PushPull:
-            // Answers to questions that we never ask, or forms that never travel alone.
+            // Ignore responses, since the local node sends no queries, and types that occur only
+            // inside other messages.
             return true;
     }
     return false;
@@ -286,7 +288,7 @@ base::Result<swim::Broadcast> SerfProtocol::wrapEvent(std::string_view name,
         return base::Error{base::phrase("the user event takes {0} bytes; {1} is Serf's limit",
                                         bytes.size(), kUserEventLimit)};
     }
-    // It comes back to us by gossip, when it is no news.
+    // Record the event so that copies gossiped back to the local node are ignored.
     recordUserEvent(event);
     return swim::Broadcast{std::move(bytes), swim::Broadcast::RelayedBy::All};
 }

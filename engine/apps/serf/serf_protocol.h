@@ -13,12 +13,10 @@
 
 namespace swimscope::apps {
 
-/// What Serf agents (and Consul's and Nomad's gossip) expect of a member, protocol.md 8: tags in
-/// the metadata, join and leave intents so that we are seen to leave rather than to fail, Lamport
-/// clocks, first sights gossiped on, key queries followed and answered, reachability pings
-/// acknowledged, a network coordinate in our acks. Queries of users are shown and not answered. It
-/// is one class because an agent is one application: each of its messages changes what the others
-/// find.
+/// Implements the behavior that Serf, Consul and Nomad agents expect from a member (protocol.md 8):
+/// tags, join and leave intents, Lamport clocks, rebroadcasts, key queries, reachability pings and
+/// network coordinates. User queries are reported but not answered. Kept as one class because all
+/// message handlers share the same agent state.
 class SerfProtocol final : public AppProtocol {
 public:
     explicit SerfProtocol(AppOptions options);
@@ -26,7 +24,7 @@ public:
     std::string_view name() const override { return "serf"; }
     std::uint8_t delegateVersion() const override { return 4; }
     void handleEvent(base::Instant now, const swim::Event& event, AppOutput& out) override;
-    /// Our envelope, which only nodes of ours can read; agents note a message of unknown type.
+    /// Wraps the payload in the Swimscope envelope. Serf agents log it as an unknown message type.
     base::Result<base::Bytes> wrap(base::BytesView payload, std::string_view contentType,
                                    std::chrono::system_clock::time_point wallClock) override;
     /// Always an error, because a Serf cluster gossips application data only as user events.
@@ -64,7 +62,8 @@ private:
     /// Queues the leave intent for gossip and sends the same bytes directly to live members.
     void sendLeaveIntent();
 
-    /// Wordless: another one has our name, and they would take what we say for its word.
+    /// In NameConflict, another node owns the local name. No intents are sent, because peers would
+    /// apply them to that node.
     enum class LeaveState { NotLeaving, NameConflict, Broadcasting, Pausing, Ready };
 
     void handle(const swim::Event&) {}
@@ -77,7 +76,7 @@ private:
     void handle(const swim::ProbeAnswered& event);
     void handle(const swim::MessageReceived& event);
 
-    /// False when the bytes are no Serf message that a member acts on.
+    /// Handles a Serf message. Returns false if the bytes are not a valid Serf message.
     bool handleSerfMessage(base::BytesView bytes);
     bool handleLeave(base::BytesView bytes);
     bool handleJoin(base::BytesView bytes);
@@ -86,7 +85,7 @@ private:
     bool handleRelay(base::BytesView bytes);
     void answerQuery(const SerfQuery& query);
     void respond(const SerfQuery& query, std::uint32_t flags, base::Bytes payload);
-    /// True at first sight.
+    /// Records a user event. Returns true if it is new.
     bool recordUserEvent(const SerfUserEvent& event);
     void applyIntentAction(SerfMembers::IntentAction action, base::BytesView message);
     void broadcastJoinIntent();
@@ -109,7 +108,7 @@ private:
     SeenIds m_seenMessages;
     RebroadcastQueue m_broadcasts;
     CoordinateClient m_coordinates;
-    /// What the delegate's questions led to; handed out with the next event.
+    /// Output produced by delegate callbacks. Flushed with the next event.
     AppOutput m_deferred;
     LeaveState m_leave = LeaveState::NotLeaving;
     base::Instant m_leaveUntil{};

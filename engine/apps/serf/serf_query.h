@@ -8,12 +8,12 @@
 
 namespace swimscope::apps {
 
-/// True when every filter of the query selects this node. A filter on a tag holds a Go regular
-/// expression of a peer's choosing; only plain text, optionally between ^ and $, is understood, and
-/// anything else selects nobody: an expression engine must not be run on strangers' input.
+/// Returns true if all filters of the query select this node. Tag filters are Go regular
+/// expressions, but only literal text with optional ^ and $ anchors is supported, to avoid running
+/// a regex engine on untrusted input. Other expressions never match.
 bool matchesFilters(const SerfQuery& query, std::string_view node, const Tags& tags);
 
-/// What may be shown of a query: for key queries only what they do.
+/// Returns a displayable summary of the query's payload. The payload of key queries is hidden.
 std::string summarizeQuery(const SerfQuery& query);
 
 }  // namespace swimscope::apps

@@ -7,7 +7,7 @@
 #include "engine/apps/serf/serf_protocol.h"
 #include "engine/apps/serf/serf_state_codec.h"
 
-/// What a Serf member tells and learns with each push/pull (protocol.md 8.3).
+/// Serf's push/pull state exchange (protocol.md 8.3).
 namespace swimscope::apps {
 
 base::Bytes SerfProtocol::localState(bool) {
@@ -18,8 +18,8 @@ base::Bytes SerfProtocol::localState(bool) {
     if (m_leave == LeaveState::NotLeaving && m_members.statusLTime(m_nodeName) > 0) {
         state.statusLTimes[m_nodeName] = m_members.statusLTime(m_nodeName);
     }
-    // Gossip may have passed somebody by, who then holds the leaver for failed. Whoever reads this
-    // takes the leave for one tick later than the time told: so it learns the intent's own time.
+    // Include left members so that peers that missed the gossip do not mark them as failed. The
+    // receiver adds 1 to the status time, so subtract 1 to preserve the intent's original time.
     for (const auto& [name, ltime] : m_members.leftMembers(m_now, kMaxLeftMembersSent)) {
         state.leftMembers.push_back(name);
         state.statusLTimes[name] = ltime - 1;
@@ -46,8 +46,8 @@ void SerfProtocol::mergeRemoteState(base::BytesView bytes, bool join) {
             continue;
         }
         m_clock.witness(intent.ltime);
-        // The intent is made up here to learn a status. Retold it would count as news everywhere,
-        // raise the clocks, and be made up again, newer, at the next push/pull.
+        // Do not rebroadcast this synthetic intent. Peers would treat it as new and advance their
+        // clocks, and each push/pull would then produce a newer one.
         if (m_members.handleLeaveIntent(m_now, intent) == SerfMembers::IntentAction::Refute) {
             broadcastJoinIntent();
         }

@@ -5,9 +5,10 @@
 
 namespace swimscope::apps {
 
-/// With the type byte, as a push/pull carries it.
+/// Encodes a Serf push/pull user state, including its type byte.
 base::Bytes encode(const SerfPushPull& state);
-/// A whole user state, with its type byte. Bounded by the bytes that came.
+/// Decodes a Serf push/pull user state, including its type byte. Memory use is bounded by the input
+/// size.
 base::Result<SerfPushPull> decodeSerfPushPull(base::BytesView state);
 
 }  // namespace swimscope::apps

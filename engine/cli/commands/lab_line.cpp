@@ -34,7 +34,8 @@ std::optional<sim::HostId> findHost(const std::string& name, const session::LabF
                               : std::optional(static_cast<sim::HostId>(found - all.begin() + 1));
 }
 
-/// Scripts call hosts by numbers; a program from outside has a name of its own.
+/// Replaces node names with the numbered host names that scripts use, because external nodes have
+/// arbitrary names.
 std::string toScriptNames(const Tokens& tokens, const session::LabFrame& frame) {
     std::string text;
     for (const std::string& token : tokens) {
@@ -64,7 +65,7 @@ base::Result<LabLine> parseView(const Tokens& tokens, const session::LabFrame& f
     return LabLine(session::LabCommand(session::SetViewpoint{*host}));
 }
 
-/// "program python": by the language, in any case.
+/// Parses a line such as "program python". The language is case-insensitive.
 base::Result<LabLine> parseProgram(const Tokens& tokens, const session::LabFrame& frame) {
     if (frame.joinInfo == nullptr || frame.joinInfo->programs.empty()) {
         return base::Error{
@@ -87,7 +88,7 @@ base::Result<LabLine> parseProgram(const Tokens& tokens, const session::LabFrame
     return base::Error{base::verbatim("program wants one of: " + all)};
 }
 
-/// Words about time; nothing for other words.
+/// Parses a playback command. Returns nullopt for any other command.
 std::optional<session::LabCommand> parsePlayback(const Tokens& tokens) {
     const std::string& name = tokens.front();
     if (name == "run") {
@@ -113,7 +114,8 @@ std::optional<session::LabCommand> parsePlayback(const Tokens& tokens) {
     return std::nullopt;
 }
 
-/// Words of scripts that mean something else than the console's: about nodes that they name.
+/// Returns true if the line should be tried as a script action. Commands that exist in both
+/// grammars are console commands, except `leave NODE`.
 bool isScriptCommand(const Tokens& tokens) {
     constexpr std::array kSharedCommands{"leave", "join", "broadcast", "send", "key"};
     const bool isShared = std::find(kSharedCommands.begin(), kSharedCommands.end(),

@@ -10,16 +10,16 @@
 
 namespace swimscope::cli {
 
-/// Every node now, on the surface.
+/// Request to print the current state of all lab nodes.
 struct ShowNodes {};
-/// A program that joins the lab, by its place in the lab's invitation.
+/// Request to print an example program, identified by its index in the lab's invitation.
 struct ShowProgram {
     std::size_t index = 0;
 };
 using LabLine = std::variant<session::LabCommand, session::SessionCommand, ShowNodes, ShowProgram,
                              session::HelpRequest, session::QuitRequest>;
 
-/// One line typed into a lab. Nodes go by the names that the frame knows; an error is a sentence.
+/// Parses one line of lab input. Node names are resolved against `frame`.
 base::Result<LabLine> parseLabLine(const std::string& line, const session::LabFrame& frame);
 
 }  // namespace swimscope::cli

@@ -27,11 +27,11 @@ namespace swimscope::cli {
 
 namespace {
 
-/// What waits for a slow reader before we stop making more.
+/// Amount of pending output, in bytes, at which input and events are paused for a slow reader.
 constexpr std::size_t kLabHighWater = 1u << 20;
-/// How often the picture is looked at.
+/// Interval between checks for a new frame.
 constexpr int kFramePollMs = 100;
-/// A reader that takes nothing for this long after the end gets no more.
+/// On exit, remaining output is discarded if the reader accepts nothing for this long.
 constexpr std::chrono::seconds kLabFlushTimeout{1};
 
 class LabProgram {
@@ -98,7 +98,8 @@ int LabProgram::run(session::LabSettings settings) {
     return exitCodeAfter(m_output.error(), m_stdio.errors, 0);
 }
 
-/// Sleeps until there are reports, input, room for output, a signal, or another picture.
+/// Blocks until there is an event, input, output capacity or a signal, or until the next frame
+/// check is due.
 void LabProgram::wait() {
     std::array<pollfd, 4> fds{{{isBacklogged() ? -1 : m_wakeUp.fd, POLLIN, 0},
                                {isBacklogged() ? -1 : m_input, POLLIN, 0},

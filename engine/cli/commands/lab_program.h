@@ -5,9 +5,8 @@
 
 namespace swimscope::cli {
 
-/// Runs a lab until it is told to quit, by a line, a signal, or the end of the input: commands in,
-/// reports and the nodes that have changed out. Returns the exit code: 0, or 1 when the lab could
-/// not start.
+/// Runs a lab until a quit command, a signal or the end of terminal input. It reads commands and
+/// prints events and node changes. Returns the exit code: 0, or 1 if the lab could not start.
 int runLab(LabProgramOptions options, const Stdio& stdio);
 
 }  // namespace swimscope::cli

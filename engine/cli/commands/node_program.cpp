@@ -25,23 +25,24 @@ namespace swimscope::cli {
 
 namespace {
 
-/// Longer than the session needs for a polite exit.
+/// Must exceed the time that the session needs for a graceful shutdown.
 constexpr std::chrono::seconds kLeaveTimeout{8};
 
-/// What waits for a slow reader before we stop making more: commands and reports wait instead.
+/// Amount of pending output, in bytes, at which commands and events are paused for a slow reader.
 constexpr std::size_t kHighWater = 1u << 20;
-/// Of many lines so much is written at once.
+/// Pending output is flushed early when it reaches this many bytes.
 constexpr std::size_t kFlushThreshold = 1u << 16;
-/// After the session has ended, a reader that takes nothing for this long gets no more.
+/// After the session has ended, remaining output is discarded if the reader accepts nothing for
+/// this long.
 constexpr std::chrono::seconds kFlushTimeout{1};
-/// A conclusion about so many members leaves megabytes of freed memory behind.
+/// Evaluating a cluster of this size leaves megabytes of freed memory on the heap.
 constexpr std::size_t kLargeCluster = 20000;
 constexpr int kQuittingPollMs = 100;
-/// Reports that come within this of the last ones wait for each other.
+/// Events that follow the previous batch within this time are printed together.
 constexpr std::chrono::milliseconds kBatchDelay{10};
 
-/// Our own table lists us from the first moment to the last. Whether the cluster does is what
-/// `contact` says, and a reader of lines would take the one for the other.
+/// Returns true for a join or leave event of the local node itself. These are hidden because they
+/// do not show whether the cluster lists the node, which the connection state reports.
 bool isLocalNodeEvent(const events::EventRecord& report, const std::string& name) {
     const auto* event = std::get_if<swim::Event>(&report.event);
     const auto* joined = event == nullptr ? nullptr : std::get_if<swim::Joined>(event);
@@ -50,8 +51,8 @@ bool isLocalNodeEvent(const events::EventRecord& report, const std::string& name
            (left != nullptr && left->member.name() == name);
 }
 
-/// A member at a terminal or in a pipe. One class because input, output, signals and the end of the
-/// session decide together when the program sleeps and when it is over.
+/// Runs the local node on a terminal or in a pipe. Kept as one class because input, output, signals
+/// and the session's end together determine when the program sleeps and exits.
 class NodeProgram {
 public:
     NodeProgram(const NodeProgramOptions& options, const Stdio& stdio)
@@ -77,7 +78,7 @@ private:
     void printReports();
     void printReport(const events::EventRecord& report);
     void print(const std::string& text);
-    /// Whatever room there is.
+    /// Prints a warning about lost output, even if the output is backlogged.
     void printLossWarning(const events::EventRecord& at, const std::string& message);
     void flush();
     bool isBacklogged() const { return m_output.pending() >= kHighWater; }
@@ -92,7 +93,7 @@ private:
     std::unique_ptr<session::Session> m_session;
     LineReader m_lines;
     events::EventBatch m_batch;
-    /// The output was full before all was printed or obeyed that we have.
+    /// True if the output backlog left events or input lines unprocessed.
     bool m_interrupted = false;
     std::size_t m_printed = 0;
     std::string m_name;
@@ -100,9 +101,9 @@ private:
     RepeatFilter m_repeated;
     bool m_quitting = false;
     bool m_ended = false;
-    /// Lines that had no room while we quit.
+    /// Number of lines dropped during shutdown because the output was backlogged.
     std::size_t m_dropped = 0;
-    /// Nobody reads what we print.
+    /// True if the output can no longer be written, for example because the reader closed it.
     bool m_readerGone = false;
     Clock::time_point m_batchUntil;
     Clock::time_point m_quitDeadline;
@@ -139,8 +140,8 @@ bool NodeProgram::isDone() const {
     return (m_ended && flushed) || now > m_quitDeadline;
 }
 
-/// Sleeps until there are reports, input, room for output or a signal. A reader that is behind
-/// stops the first two; a signal is always heard.
+/// Blocks until there is an event, input, output capacity or a signal. Events and input are paused
+/// while the output is backlogged, but signals never are.
 void NodeProgram::wait() {
     const bool behind = isBacklogged();
     const bool more = m_output.pending() > 0 && !m_readerGone;
@@ -246,7 +247,8 @@ void NodeProgram::quit() {
 }
 
 void NodeProgram::printReports() {
-    // While we quit, reports are read to the end to see it; print() then drops what has no room.
+    // During shutdown, keep reading events to see the session end. print() drops lines that do not
+    // fit.
     while (!isBacklogged() || m_quitting) {
         if (m_printed == m_batch.records.size()) {
             m_printed = 0;
@@ -271,7 +273,7 @@ void NodeProgram::printReport(const events::EventRecord& report) {
             printLossWarning(report, std::to_string(m_dropped) +
                                          " lines were lost: they were not read before the end");
         }
-        // This one line goes out whatever room there is.
+        // The final line is printed even if the output is backlogged.
         return m_output.append(m_json ? eventJson(report, m_name) : eventText(report));
     }
     if (const auto* listing = std::get_if<events::MemberListing>(&report.event);
@@ -322,7 +324,7 @@ void NodeProgram::printLossWarning(const events::EventRecord& at, const std::str
 void NodeProgram::flush() {
     const std::size_t before = m_output.pending();
     if (!m_readerGone && !m_output.flush()) {
-        // Nobody reads any more: there is no point in staying.
+        // The output is closed, so there is no reason to keep running.
         m_readerGone = true;
         quit();
     }

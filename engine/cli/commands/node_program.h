@@ -5,9 +5,9 @@
 
 namespace swimscope::cli {
 
-/// Runs a member until it is told to quit: commands in, reports out. Returns the exit code: 0 after
-/// a leave, 1 when the member could not start. The end of the input does not end the program, so
-/// that it can run as a daemon; on a terminal it does.
+/// Runs a local node that reads commands and prints events until it is asked to quit. Returns the
+/// exit code: 0 after a leave, or 1 if the node could not start. The end of input quits only on a
+/// terminal, so that the program can run as a daemon.
 int runNode(const NodeProgramOptions& options, const Stdio& stdio);
 
 }  // namespace swimscope::cli

@@ -29,18 +29,18 @@ namespace {
 constexpr int kExitFindings = 1;
 constexpr int kExitUnreachable = 3;
 
-/// What waits for a slow reader before reports wait too.
+/// Amount of pending output, in bytes, at which events are paused for a slow reader.
 constexpr std::size_t kPollHighWater = 1u << 20;
-/// After a signal, a reader that takes nothing for this long gets no more.
+/// After a signal, remaining output is discarded if the reader accepts nothing for this long.
 constexpr std::chrono::seconds kPollFlushTimeout{1};
-/// Where somebody lives is told, and whether it answers there known, within this.
+/// Time allowed to look up a failed member's address and poll it there.
 constexpr base::Duration kLookupWait = std::chrono::seconds(3);
-/// Tables of members that come later are read while a tap goes on.
+/// Poll interval during gossip sampling, which discovers members that join later.
 constexpr base::Duration kSamplingPollInterval = std::chrono::seconds(30);
 
 using PendingFetches = std::map<swim::CommandId, std::string>;
 
-/// The one of that address that still waits.
+/// Returns the pending fetch for an endpoint, or end().
 PendingFetches::iterator findFetch(PendingFetches& fetches, const base::Endpoint& endpoint) {
     return std::find_if(fetches.begin(), fetches.end(), [&endpoint](const auto& entry) {
         const auto seed = base::parseSeed(entry.second, poller::PollerOptions().defaultPort);
@@ -48,8 +48,8 @@ PendingFetches::iterator findFetch(PendingFetches& fetches, const base::Endpoint
     });
 }
 
-/// One run of a verb that reads: asks, shows what comes, and ends with the verb's exit code. It is
-/// one class because what is asked next, and the end, depend on all that is still open.
+/// Runs one polling subcommand: submits requests, prints the responses and computes the exit code.
+/// Kept as one class because the next request and the exit depend on all pending operations.
 class PollProgram {
 public:
     PollProgram(const PollProgramOptions& options, const Stdio& stdio)
@@ -96,7 +96,7 @@ private:
     std::unique_ptr<session::Session> m_session;
     events::EventBatch m_batch;
     std::size_t m_handled = 0;
-    /// The output was full before all of the batch was heard.
+    /// True if the output backlog left part of the batch unprocessed.
     bool m_interrupted = false;
 
     PendingFetches m_fetches;
@@ -109,11 +109,11 @@ private:
     std::size_t m_members = 0;
     bool m_firstPollDone = false;
 
-    /// Why everybody is asked once more.
+    /// Reasons to repeat a round.
     struct Retry {
-        /// What kept somebody from answering is mended.
+        /// The session switched to a key that the nodes accept.
         bool keySwitched = false;
-        /// Whoever sweeps once looks twice where once is not enough.
+        /// A single poll was inconclusive and has been repeated once.
         bool undecided = false;
     };
     Retry m_retry;
@@ -122,12 +122,12 @@ private:
     bool m_done = false;
     bool m_signaled = false;
     bool m_readerGone = false;
-    /// In the round that goes on, and in the last one that ended.
+    /// Whether any node responded in the current round and in the last finished round.
     bool m_answeredThisRound = false;
     bool m_answered = false;
-    /// Whose present silence has been examined.
+    /// Addresses whose current outage has already been diagnosed.
     std::set<std::string> m_diagnosed;
-    /// What the examined contacts came to in this round.
+    /// Endpoint diagnoses of the current round.
     diagnosis::EndpointDiagnoses m_diagnoses;
 };
 
@@ -245,7 +245,7 @@ void PollProgram::process() {
     }
     m_interrupted = m_output.pending() >= kPollHighWater;
     if (!m_readerGone && !m_output.flush()) {
-        // Nobody reads any more: there is no point in going on.
+        // The output is closed, so there is no reason to keep running.
         m_readerGone = true;
         m_done = true;
     }
@@ -271,7 +271,7 @@ void PollProgram::onEvent(const poller::PollerEvent& event) {
     if (std::holds_alternative<poller::FetchSucceeded>(event)) {
         m_answeredThisRound = true;
     } else if (const auto* silent = std::get_if<poller::FetchFailed>(&event)) {
-        // It may answer late: why nothing comes is found out meanwhile.
+        // Start the diagnosis now, although the response may still arrive late.
         if (const auto fetch = findFetch(m_fetches, silent->address); fetch != m_fetches.end()) {
             diagnose(fetch->second);
         }
@@ -290,7 +290,8 @@ void PollProgram::showProgress(std::size_t finished, std::size_t all, const char
                     std::to_string(finished) + " of " + std::to_string(all) + " " + unit);
 }
 
-/// The doctor's own verb answers on the output; elsewhere the verdict explains a failure.
+/// The `doctor` subcommand prints the diagnosis as its output. Other subcommands print it to the
+/// error stream to explain a failure.
 void PollProgram::onDiagnosis(const events::EndpointDiagnosed& diagnosed,
                               const events::EventRecord& report) {
     if (!m_checks.contains(diagnosed.id)) {
@@ -301,7 +302,7 @@ void PollProgram::onDiagnosis(const events::EndpointDiagnosed& diagnosed,
         return;
     }
     m_diagnoses.push_back(*diagnosed.finding);
-    // Somebody else has spoken there: no table will come.
+    // A different service responded at this address, so no member list will arrive.
     if (!diagnosed.finding->responds && !diagnosed.finding->bytes.empty()) {
         if (const auto fetch = findFetch(m_fetches, diagnosed.finding->address);
             fetch != m_fetches.end()) {
@@ -369,15 +370,16 @@ void PollProgram::afterFirstPoll() {
     }
 }
 
-/// The doctor is asked why, once until it answers.
+/// Starts an endpoint check of the address, once per outage.
 void PollProgram::diagnose(const std::string& address) {
     if (m_diagnosed.insert(address).second) {
         m_checks.insert(submit(poller::CheckEndpoint{address, {}}));
     }
 }
 
-/// News may have been on its way while everybody was asked: only what differs after the time that
-/// gossip takes is a finding. Whom only lists remember can be asked once agents said where it is.
+/// Schedules a second round for a one-shot poll if needed. Views may differ only because gossip was
+/// still spreading, and failed members can be polled only after their addresses have been looked
+/// up.
 bool PollProgram::scheduleRecheck(const events::EventRecord& report) {
     const bool awaitsLookup =
         m_options.settings.lookUpFailed && m_printer.hasMemberWithoutAddress();

@@ -5,9 +5,9 @@
 
 namespace swimscope::cli {
 
-/// Reads a cluster without joining it, once or again and again until told to end. Returns the exit
-/// code: 0 healthy, 1 findings of at least a warning, 3 unreachable; the doctor's sentence, its
-/// evidence and what to do about it then stand on the surface's errors. Input is not read.
+/// Inspects a cluster without joining it, once or repeatedly. Returns the exit code: 0 if healthy,
+/// 1 for findings of warning severity or above, and 3 if unreachable. In the last case the
+/// diagnosis, its evidence and advice are written to the error stream. Input is not read.
 int runPoll(const PollProgramOptions& options, const Stdio& stdio);
 
 }  // namespace swimscope::cli

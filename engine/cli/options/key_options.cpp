@@ -5,7 +5,7 @@
 namespace swimscope::cli {
 
 void declareKeys(CLI::App& app, session::KeySources& sources) {
-    // Each takes one word: what follows may be an address.
+    // Each option takes exactly one value, because the next argument may be an address.
     app.add_option("--key", sources.keys,
                    "Gossip key in base64 or hex, the first encrypts; repeatable")
         ->type_name("KEY")

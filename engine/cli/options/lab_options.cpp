@@ -14,7 +14,7 @@ namespace swimscope::cli {
 
 namespace {
 
-/// What CLI11 fills in, still as typed.
+/// Raw option values as parsed by CLI11.
 struct RawLabOptions {
     session::KeySources keys;
     std::string timing = "lan";

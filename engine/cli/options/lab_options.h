@@ -10,7 +10,7 @@ namespace swimscope::cli {
 
 struct LabProgramOptions {
     session::LabSettings settings;
-    /// A file that holds it, to be read into the settings.
+    /// Path of a script file that is loaded into the settings.
     std::string script;
     bool json = false;
 };
@@ -22,8 +22,8 @@ struct ParsedLabOptions {
     std::string error;
 };
 
-/// `arguments` without "lab". Wrong ones give exit code 2 and one line in `error`.
-/// `keysFromEnvironment` as for a member.
+/// Parses the arguments that follow "lab". Invalid arguments yield exit code 2 and a one-line
+/// `error`. `keysFromEnvironment` is the value of SWIMSCOPE_KEYS, if set.
 ParsedLabOptions parseLabOptions(std::vector<std::string> arguments,
                                  const std::optional<std::string>& keysFromEnvironment);
 

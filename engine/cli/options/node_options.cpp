@@ -15,7 +15,7 @@ namespace swimscope::cli {
 
 namespace {
 
-/// What CLI11 fills in, still as typed.
+/// Raw option values as parsed by CLI11.
 struct RawNodeOptions {
     session::KeySources keys;
     std::vector<std::string> tags;
@@ -67,7 +67,7 @@ void declareNode(CLI::App& app, session::LiveSettings& settings, RawNodeOptions&
 
 constexpr std::size_t kSubcommandWidth = 10;
 
-/// The names of the verbs with what they do, as a help ends.
+/// Returns the list of subcommands and their descriptions for the help footer.
 std::string formatSubcommands() {
     std::string text = "Instead of being a member, with a --help of its own:\n";
     for (const Subcommand& subcommand : kSubcommands) {

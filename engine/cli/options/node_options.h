@@ -13,8 +13,8 @@ struct NodeProgramOptions {
     bool json = false;
 };
 
-/// Either options to run with, or what to print and the exit code: 0 for help and version, 2 and
-/// one line in `error` for anything that is wrong.
+/// Either the options to run with, or text to print and an exit code. The code is 0 for help and
+/// version, and 2 with a one-line `error` for invalid arguments.
 struct ParsedNodeOptions {
     std::optional<NodeProgramOptions> options;
     int exitCode = 0;
@@ -22,8 +22,8 @@ struct ParsedNodeOptions {
     std::string error;
 };
 
-/// `arguments` without the program's name. `keysFromEnvironment`: the variable SWIMSCOPE_KEYS,
-/// nothing when it is not set, because a command line is public.
+/// Parses the arguments that follow the program name. `keysFromEnvironment` is the value of
+/// SWIMSCOPE_KEYS, if set, which keeps keys out of the process list.
 ParsedNodeOptions parseNodeOptions(std::vector<std::string> arguments,
                                    const std::optional<std::string>& keysFromEnvironment);
 

@@ -16,13 +16,13 @@ namespace swimscope::cli {
 
 namespace {
 
-/// The most that --rate may ask of a cluster.
+/// Maximum value of --rate.
 constexpr double kMaxRate = 50;
 
 struct PollHelp {
     Subcommand subcommand;
     const char* addresses;
-    /// What its help says below the options, before what holds for all.
+    /// Help text printed after the options and before the common footer.
     const char* footer;
 };
 constexpr std::array<PollHelp, 5> kHelp{{
@@ -43,7 +43,7 @@ constexpr std::array<PollHelp, 5> kHelp{{
      "that stands still and a load balancer.\n"},
 }};
 
-/// What CLI11 fills in, still as typed.
+/// Raw option values as parsed by CLI11.
 struct RawPollOptions {
     session::KeySources keys;
     std::string interval;
@@ -116,7 +116,7 @@ base::Status readDurationOption(const char* option, const std::string& text,
     return {};
 }
 
-/// Who asks for shorter intervals and higher rates than usual gets them.
+/// Relaxes the poller's default limits if the user requested a shorter interval or a higher rate.
 void applyRateOverrides(PollProgramOptions& options) {
     options.settings.tunePoller = [interval = options.interval, rate = options.perSecond,
                                    subcommand = options.subcommand](poller::PollerOptions& poller) {

@@ -10,25 +10,26 @@
 
 namespace swimscope::cli {
 
-/// What is asked of a cluster without joining it.
+/// Subcommands that inspect a cluster without joining it.
 enum class PollSubcommand : std::uint8_t { Fetch, Poll, SampleGossip, Connectivity, Doctor };
 
 struct PollProgramOptions {
     PollSubcommand subcommand = PollSubcommand::Fetch;
-    /// Its seeds are the addresses that were asked for.
+    /// Session settings. The seeds are the addresses from the command line.
     session::LiveSettings settings;
-    /// Who is expected there, for the doctor; "" takes anybody.
+    /// Node name that `doctor` expects at the address. Empty accepts any node.
     std::string name;
     bool json = false;
-    /// Again and again, this long after the last time, until told to end.
+    /// If set, repeats at this interval until the program is stopped (--watch).
     std::optional<base::Duration> interval;
-    /// Ends after this at the latest.
+    /// Maximum run time (--for).
     std::optional<base::Duration> duration;
-    /// Pings of the tap in all; requests to one helper for links. 0 is the standard.
+    /// Total ping rate for gossip sampling, or request rate per helper node for a connectivity
+    /// measurement. Zero selects the default.
     double perSecond = 0;
 };
 
-/// As ParsedNodeOptions.
+/// Result of parsing; see ParsedNodeOptions.
 struct ParsedPollOptions {
     std::optional<PollProgramOptions> options;
     int exitCode = 0;
@@ -36,7 +37,7 @@ struct ParsedPollOptions {
     std::string error;
 };
 
-/// `arguments` without the program's name and the verb.
+/// Parses the arguments that follow the subcommand.
 ParsedPollOptions parsePollOptions(PollSubcommand subcommand, std::vector<std::string> arguments,
                                    const std::optional<std::string>& keysFromEnvironment);
 

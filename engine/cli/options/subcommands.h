@@ -5,10 +5,11 @@
 
 namespace swimscope::cli {
 
-/// What swimscope-node does when its first argument names it; without one it is a member.
+/// A subcommand of swimscope-node, selected by the first argument. Without one, the program runs a
+/// node.
 struct Subcommand {
     const char* name;
-    /// One sentence, which the help of the program and of the verb begin with.
+    /// One-sentence description for the program's help and the subcommand's help.
     const char* description;
 
     std::string program() const { return std::string("swimscope-node ") + name; }

@@ -4,7 +4,7 @@
 
 namespace swimscope::cli {
 
-/// What the parser of a command line gives for a wrong one: exit code 2 and one line.
+/// Returns the parse result for an invalid command line: exit code 2 and a one-line error.
 template <typename Parsed>
 Parsed usageError(const std::string& reason) {
     Parsed parsed;

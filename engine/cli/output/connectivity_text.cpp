@@ -12,7 +12,7 @@ namespace swimscope::cli {
 
 namespace {
 
-/// Members that are shown as a matrix, and pairs that are spelled out.
+/// Maximum number of nodes in the matrix, and of failed links that are listed.
 constexpr std::size_t kMaxMatrix = 16;
 constexpr std::size_t kMaxPairs = 100;
 
@@ -66,7 +66,7 @@ std::string failedLinkText(const poller::LinkProbed& link) {
     return pair + ": no answer";
 }
 
-/// Whether the other direction, by itself, is better or worse.
+/// Returns true if the reverse direction has a different result.
 bool isAsymmetric(const LinkMap& links, const poller::LinkProbed& link) {
     const poller::LinkProbed* back = find(links, link.to, link.from);
     return back != nullptr &&

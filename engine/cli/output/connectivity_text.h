@@ -8,11 +8,11 @@
 
 namespace swimscope::cli {
 
-/// The last that is known of each pair, by from and to.
+/// Latest probe result for each pair of source and target node names.
 using LinkMap = std::map<std::pair<std::string, std::string>, poller::LinkProbed>;
 
-/// How many pairs reach each other; a matrix of round trips while it fits a terminal; then the
-/// pairs that do not, asymmetric ones first.
+/// Formats a connectivity measurement: the number of working links, a round-trip time matrix if it
+/// fits a terminal, and the failed links with asymmetric ones first.
 std::string connectivityText(const LinkMap& links);
 
 }  // namespace swimscope::cli

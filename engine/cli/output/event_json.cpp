@@ -44,7 +44,7 @@ const char* kindName(swim::ProbeKind kind) {
     return "direct";
 }
 
-/// One function per kind of event; what has no line yields nothing.
+/// Visitor with one overload per event type. Events without a JSON form yield an empty string.
 class JsonWriter {
 public:
     JsonWriter(const events::EventRecord& report, std::string_view self)
@@ -53,7 +53,7 @@ public:
     std::string operator()(const swim::Event& event) { return std::visit(*this, event); }
     std::string operator()(const apps::AppEvent& event) { return std::visit(*this, event); }
 
-    // ---- the node
+    // Node events.
 
     std::string operator()(const swim::Joined& e) {
         return memberLine("joined", e.member).finish();
@@ -84,7 +84,7 @@ public:
         return begin("reaped").add("node", e.name).finish();
     }
     std::string operator()(const swim::SelfRefuted& e) {
-        // No answer is possible to an accusation at the highest incarnation.
+        // A suspicion at the maximum incarnation cannot be refuted.
         JsonLine line = begin(e.incarnation == 0 ? "accused" : "refuted");
         line.add("node", m_self).add("self", true).add("incarnation", e.incarnation);
         if (!e.suspectedBy.empty()) {
@@ -159,7 +159,7 @@ public:
         return line.finish();
     }
 
-    // ---- the dialect
+    // Application events.
 
     std::string operator()(const apps::AppMessage& e) {
         JsonLine line = begin("message");
@@ -194,7 +194,7 @@ public:
         return begin("status").add("node", e.node).add("status", e.status).finish();
     }
 
-    // ---- the session
+    // Session events.
 
     std::string operator()(const events::SessionStarted& e) {
         return begin("started")
@@ -252,7 +252,7 @@ public:
             const swim::Member& row = e.members[i];
             e.members[std::min(i + wire::IdentityRef::kPrefetchDistance, e.members.size() - 1)]
                 .identity.prefetch();
-            // Many have the same.
+            // Reuse the suffix, because consecutive members often have the same state and metadata.
             if (before == nullptr || before->incarnation != row.incarnation ||
                 before->state != row.state ||
                 !base::equal(before->identity->meta(), row.identity->meta())) {
@@ -293,7 +293,7 @@ public:
         return begin("ended").add("reason", e.reason).finish();
     }
 
-    // ---- a watching session has a printer of its own
+    // Poller and diagnosis events are printed by PollPrinter.
 
     std::string operator()(const poller::PollerEvent&) { return {}; }
     std::string operator()(const events::StatusUpdated&) { return {}; }

@@ -9,17 +9,18 @@
 
 namespace swimscope::cli {
 
-/// A report as JSON lines, one object each with at least "event" and "at". Most reports are one
-/// line, a roster is one "member" each; counters are none. `self` is our own name, which events
-/// about ourselves carry as "node".
+/// Formats an event as JSON lines, each with at least "event" and "at". Most events yield one line,
+/// a member listing yields one "member" line per member, and periodic metrics yield none. `self` is
+/// the local node's name, used as "node" in events about it.
 std::string eventJson(const events::EventRecord& report, std::string_view self);
-/// The same of many who came at once, one line after the other.
+/// Prints one "joined" line per member of a batched join event.
 void printJoinsJson(const swim::JoinedBatch& arrived, std::chrono::system_clock::time_point wall,
                     const std::function<void(const std::string&)>& print);
 
-/// An outcome of a line that was no command; its id is 0, which no command has.
+/// Formats a failed result for input that is not a valid command. It has ID 0, which no command
+/// uses.
 std::string inputErrorJson(const std::string& reason, std::chrono::system_clock::time_point wall);
-/// Answers "help".
+/// Formats the response to the "help" command.
 std::string helpJson();
 
 }  // namespace swimscope::cli

@@ -40,7 +40,7 @@ std::string formatMember(const swim::Member& member) {
     return printableName(member.name()) + " at " + member.identity->address().toString();
 }
 
-/// One sentence per event; an empty one is not shown.
+/// Visitor that formats each event type as text. An empty result is not printed.
 struct TextWriter {
     std::string operator()(const swim::Event& event) { return std::visit(*this, event); }
     std::string operator()(const apps::AppEvent& event) { return std::visit(*this, event); }
@@ -184,7 +184,7 @@ struct TextWriter {
     std::string operator()(const events::SessionEnded& e) {
         return "ended      " + printable(e.reason);
     }
-    // A watching session has a printer of its own.
+    // Poller and diagnosis events are printed by PollPrinter.
     std::string operator()(const poller::PollerEvent&) { return {}; }
     std::string operator()(const events::StatusUpdated&) { return {}; }
     std::string operator()(const diagnosis::Change&) { return {}; }

@@ -7,11 +7,11 @@
 
 namespace swimscope::cli {
 
-/// A report as lines for a person, each with the time of day. Routine (answered probes, state
-/// exchanges, counters) yields nothing.
+/// Formats an event as human-readable lines, each with the time of day. Routine events (successful
+/// probes, push/pulls, periodic metrics) yield an empty string.
 std::string eventText(const events::EventRecord& report);
 
-/// Peers' words are shown on a terminal as this writes them.
+/// Text received from peers must be escaped with these functions before it is printed.
 using base::printable;
 using base::printableName;
 

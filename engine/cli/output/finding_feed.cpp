@@ -19,13 +19,13 @@ const diagnosis::Finding* findSame(const std::vector<diagnosis::Finding>& all,
     return found == all.end() ? nullptr : &*found;
 }
 
-/// What it rests on is counted anew with each look, and is no news of its own.
+/// Compares findings without their evidence, which is recomputed on every poll.
 bool hasSameContent(const diagnosis::Finding& a, const diagnosis::Finding& b) {
     return a.severity == b.severity && a.text == b.text && a.advice == b.advice &&
            a.nodes == b.nodes && a.culpritCount == b.culpritCount;
 }
 
-/// As it stands among the past ones, if it does.
+/// Returns the resolved form of a finding, taken from the status history if it is there.
 diagnosis::Finding asResolved(const diagnosis::Finding& finding,
                               const diagnosis::ClusterStatus& status) {
     const diagnosis::Finding* past = findSame(status.resolvedFindings, finding);

@@ -10,26 +10,26 @@
 
 namespace swimscope::cli {
 
-/// Findings that began, say something else or ended from one status to the next, for whoever goes
-/// on looking: as JSON lines, or as text for people under the time of day. Evidence is as of then.
+/// Formats the findings that appeared, changed or were resolved between two statuses, as JSON lines
+/// or as timestamped text. The evidence is that of the time of the change.
 std::string formatFindingChanges(const diagnosis::ClusterStatus& before,
                                  const diagnosis::ClusterStatus& now, const WallAnchor& at,
                                  bool json);
 
-/// The same from report to report, for whoever does not look in rounds.
+/// Formats finding changes from a stream of status updates, independently of poll rounds.
 class FindingFeed {
 public:
     explicit FindingFeed(bool json) : m_json(json) {}
     std::string update(const diagnosis::ClusterStatusRef& status, const WallAnchor& at);
-    /// After a round of looking, as JSON lines: the verdicts about those of whom something was
-    /// heard since the round before. Nothing for people.
+    /// Prints the verdicts of the members updated since the previous poll round. Only JSON output
+    /// has these lines.
     void finishRound(const WallAnchor& at, const std::function<void(const std::string&)>& print);
 
 private:
     const bool m_json;
     WallClockMapper m_wall;
     diagnosis::ClusterStatusRef m_status = std::make_shared<const diagnosis::ClusterStatus>();
-    /// As the last round left it.
+    /// Member statuses at the end of the previous round.
     diagnosis::MemberStatuses m_lastRound;
 };
 

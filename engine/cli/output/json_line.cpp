@@ -9,7 +9,7 @@ namespace swimscope::cli {
 
 namespace {
 
-/// As JSON spells a letter; beyond U+FFFF it takes two.
+/// Returns the JSON escape for a code point, using a surrogate pair above U+FFFF.
 std::string escapeCodePoint(char32_t ch) {
     if (ch > 0xffff) {
         const char32_t beyond = ch - 0x10000;
@@ -21,10 +21,10 @@ std::string escapeCodePoint(char32_t ch) {
     return buffer.data();
 }
 
-/// Most lines fit, and do not grow step by step.
+/// Large enough for most lines, which avoids reallocations.
 constexpr std::size_t kInitialCapacity = 256;
 
-/// Letters of ASCII that JSON spells as they are.
+/// ASCII characters that need no escaping in JSON.
 constexpr std::array<bool, 256> kPlainChars = [] {
     std::array<bool, 256> plain{};
     for (std::size_t ch = 0x20; ch < 0x7f; ++ch) {
@@ -45,10 +45,10 @@ bool isPlain(std::string_view text) {
     return plain;
 }
 
-/// As jsonString, behind what is there.
+/// Appends `text` to `out` in the format of jsonString().
 void append(std::string& out, std::string_view text) {
     out += '"';
-    // So are nearly all.
+    // Fast path: most strings need no escaping.
     if (isPlain(text)) {
         out += text;
         out += '"';
@@ -64,7 +64,8 @@ void append(std::string& out, std::string_view text) {
         }
         const std::size_t length = base::utf8Length(base::asBytes(text));
         if (length == 0) {
-            // JSON has no bytes, so it reads as the terminal shows it, and not as another letter.
+            // JSON cannot represent raw bytes, so use the terminal escape instead of substituting a
+            // character.
             out += "\\" + base::printable(text.substr(0, 1));
             text.remove_prefix(1);
             continue;
@@ -176,7 +177,8 @@ void MemberLineBuilder::setSuffix(JsonLine suffix) {
 const std::string& MemberLineBuilder::build(std::string_view node,
                                             const std::optional<base::Endpoint>& address) {
     m_line.resize(m_prefixLength);
-    // So are nearly all. Other addresses may hold the name of an interface.
+    // Fast path for the common case. IPv6 addresses may contain an interface name that needs
+    // escaping.
     if (isPlain(node) && address && address->ip.isV4()) {
         m_line += node;
         m_line += std::string_view(R"(","address":")");

@@ -12,12 +12,13 @@
 
 namespace swimscope::cli {
 
-/// Text as a JSON string with its quotes. Letters that a reader could not see are escaped, and
-/// bytes that are no UTF-8 become "\xff" as on a terminal, so that a line is valid JSON whatever a
-/// peer calls itself, and nobody is taken for another.
+/// Returns text as a quoted JSON string. Invisible and deceptive characters are escaped, and
+/// invalid UTF-8 bytes become "\xff" as in terminal output. Any node name therefore yields valid
+/// JSON and cannot pose as another name.
 std::string jsonString(std::string_view text);
 
-/// One flat JSON object on one line, in the order in which fields are added.
+/// Builds one flat JSON object on a single line. Fields appear in the order in which they are
+/// added.
 class JsonLine {
 public:
     JsonLine& add(std::string_view key, std::string_view value);
@@ -29,42 +30,45 @@ public:
     JsonLine& add(std::string_view key, std::uint32_t value) {
         return add(key, std::uint64_t{value});
     }
-    /// With three decimals.
+    /// Adds a number with three decimals.
     JsonLine& add(std::string_view key, double value);
     JsonLine& add(std::string_view key, const std::map<std::string, std::string>& values);
     JsonLine& add(std::string_view key, const std::vector<std::string>& values);
     JsonLine& addNull(std::string_view key);
-    /// Under `textKey` when the bytes are printable UTF-8, else as hexadecimal under `hexKey`.
+    /// Adds the bytes under `textKey` if they are printable UTF-8, and otherwise in hexadecimal
+    /// under `hexKey`.
     JsonLine& addBytes(base::BytesView bytes, std::string_view textKey = "text",
                        std::string_view hexKey = "hex");
 
-    /// The whole object and a newline.
+    /// Returns the complete object with a trailing newline.
     std::string finish();
 
 private:
     friend class MemberLineBuilder;
-    /// Up to the colon; the value goes behind it. Keys are words of ours.
+    /// Appends the key and colon, and returns the buffer for the value. Keys are literals and are
+    /// not escaped.
     std::string& begin(std::string_view key);
     JsonLine& raw(std::string_view key, std::string_view value);
 
     std::string m_text;
 };
 
-/// Lines about one member after the other that differ in "node" and "address": what stands around
-/// these is written once.
+/// Builds many JSON lines that differ only in "node" and "address", formatting the shared fields
+/// once.
 class MemberLineBuilder {
 public:
-    /// With at least one field.
+    /// `prefix` contains the fields before "node" and must not be empty.
     explicit MemberLineBuilder(JsonLine prefix);
-    /// What follows the address from now on; at least one field.
+    /// Sets the fields that follow "address" in subsequent lines. There must be at least one.
     void setSuffix(JsonLine suffix);
-    /// Valid until the next call. Nothing is written as an empty address.
+    /// Returns the line for one member, valid until the next call. A missing address is written as
+    /// an empty string.
     const std::string& build(std::string_view node, const std::optional<base::Endpoint>& address);
 
 private:
     std::string m_line;
-    /// The quote in front of the node is part of the beginning, that behind the address of the
-    /// rest.
+    /// The prefix includes the node name's opening quote, and the suffix includes the address's
+    /// closing quote.
     std::size_t m_prefixLength;
     std::string m_suffix;
 };

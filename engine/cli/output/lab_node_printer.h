@@ -11,7 +11,8 @@
 
 namespace swimscope::cli {
 
-/// How the nodes of a lab stand, as lines: those that have changed since the last time, or all.
+/// Formats the state of lab nodes as lines, either for all nodes or for those that changed since
+/// the last call.
 class LabNodePrinter {
 public:
     explicit LabNodePrinter(bool json) : m_json(json) {}
@@ -27,7 +28,8 @@ private:
         session::HostStatus truth{};
         std::optional<swim::State> reported;
         std::array<std::uint32_t, 4> votes{};
-        /// The table of a program from outside was read lately, and whom it does not hold alive.
+        /// For an external node, whether it was polled recently and which members it does not
+        /// report as alive.
         bool polled = false;
         std::map<std::string, std::string> nonAlive;
 

@@ -7,15 +7,15 @@
 
 namespace swimscope::cli {
 
-/// One thing that is counted, under memberlist's name of it where there is one.
+/// One metric, named as in memberlist where an equivalent exists.
 struct NamedMetric {
     std::string name;
     double value = 0;
-    /// Written with three decimals; counts are whole.
+    /// If true, the value is printed with three decimals. Otherwise it is an integer count.
     bool fractional = false;
 };
 
-/// Everything that a traffic report counts, in a fixed order. Times are in milliseconds.
+/// Returns all metrics of a node in a fixed order. Times are in milliseconds.
 std::vector<NamedMetric> listMetrics(const events::NodeMetrics& metrics);
 
 }  // namespace swimscope::cli

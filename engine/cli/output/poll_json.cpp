@@ -42,7 +42,7 @@ std::string memberJson(const poller::MemberView& view, const poller::ViewRow& ro
     return json.finish();
 }
 
-/// One line for the state, and one for each thing that it holds.
+/// Visitor that formats an application state as one "state" line plus one line per item.
 struct StateJson {
     const poller::MemberView& view;
     WallTime wall;
@@ -159,7 +159,8 @@ const char* gossipName(poller::GossipKind kind) {
     return "user";
 }
 
-/// The words that scripts know from before the causes had their codes, and a cause's own otherwise.
+/// Returns the legacy verdict name that existing scripts expect, or the cause's own name if there
+/// is none.
 std::string_view legacyVerdictName(const diagnosis::EndpointDiagnosis& finding) {
     if (finding.healthy()) {
         return "healthy";
@@ -197,7 +198,8 @@ std::string_view inboundName(diagnosis::InboundStatus inbound) {
     return "no";
 }
 
-/// One line per event; what has lines of its own elsewhere yields nothing.
+/// Visitor that formats one line per event. Events that are formatted elsewhere yield an empty
+/// string.
 struct PollerEventJson {
     WallTime wall;
 

@@ -8,11 +8,12 @@
 #include "engine/events/event_record.h"
 #include "engine/poller/event.h"
 
-/// What a watcher learns as JSON lines, each with at least "event" and "at".
+/// Functions that format poller output as JSON lines. Every line has at least "event" and "at".
 namespace swimscope::cli {
 
-/// One "answer", a "member" for each of its rows, and a "state" when the application's is known to
-/// `dialect`. How old its beliefs are follows from `opinions`, as they were before this view.
+/// Returns an "answer" line, a "member" line per row, and "state" lines if `app` can decode the
+/// application state. The age of each reported state is computed from `views`, which must not
+/// include this view yet.
 std::string memberViewJson(const poller::MemberView& view, const diagnosis::ViewMatrix& views,
                            base::Instant now, std::string_view app,
                            std::chrono::system_clock::time_point wall);
@@ -22,8 +23,8 @@ std::string diagnosisJson(const diagnosis::EndpointDiagnosis& finding,
 std::string trafficJson(const events::PollerMetrics& cost,
                         std::chrono::system_clock::time_point wall);
 
-/// The other events of a watcher, one line each. Answers and diagnoses have lines of their own;
-/// progress in the middle of a round and outcomes have none.
+/// Formats any other poller event as one line. Returns an empty string for member views, endpoint
+/// checks, command results and progress within a round.
 std::string pollerEventJson(const poller::PollerEvent& event,
                             std::chrono::system_clock::time_point wall);
 

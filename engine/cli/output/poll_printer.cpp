@@ -33,7 +33,7 @@ std::string PollPrinter::handle(const events::EventRecord& report) {
         return m_json && isStreaming() ? changeJson(*change, now) : "";
     }
     if (const auto* diagnosed = std::get_if<events::EndpointDiagnosed>(&report.event)) {
-        // Why it is silent is told in better words than the first ones.
+        // The diagnosis replaces the plain "no response" line for this address.
         m_explained.insert(diagnosed->finding->address);
         return {};
     }
@@ -64,7 +64,7 @@ std::string PollPrinter::onEvent(const poller::PollerEvent& event,
     if (m_json) {
         return m_rowsPrinted ? std::string() : pollerEventJson(event, report.wallTime);
     }
-    // An answered ping is what everybody expects.
+    // Successful pings are routine and are not printed.
     if (m_subcommand != PollSubcommand::SampleGossip || (pinged != nullptr && pinged->rtt)) {
         return {};
     }
@@ -100,7 +100,7 @@ std::string PollPrinter::tableText() const {
     } else if (m_subcommand == PollSubcommand::Connectivity && !m_links.empty()) {
         text = connectivityText(m_links);
     }
-    // A sweep has a finding for members who could not be read.
+    // A cluster poll already has a finding for each unreachable member.
     for (const auto& [address, silent] : m_unanswered) {
         const bool explained = (m_subcommand == PollSubcommand::Poll && !silent.name.empty()) ||
                                m_explained.count(address) > 0;
@@ -137,12 +137,12 @@ std::string PollPrinter::roundJson(const WallAnchor& now) const {
     return text;
 }
 
-/// The whole cluster in one sentence, what was asked for, what is wrong.
+/// Returns the cluster headline, the subcommand's table and the findings.
 std::string PollPrinter::roundText() const {
     if (m_subcommand == PollSubcommand::SampleGossip || m_subcommand == PollSubcommand::Doctor) {
         return {};
     }
-    // Why nobody is known is told by whoever was asked in vain.
+    // Omit the headline if no member is known. The diagnosis of the seeds explains why.
     std::string text = m_status->headline.text.empty() || m_status->members.empty()
                            ? std::string()
                            : printable(m_status->headline.text.english()) + "\n";
@@ -157,7 +157,7 @@ std::string PollPrinter::finish(std::chrono::system_clock::time_point wall) {
     std::string text;
     if (m_lastEvent && !m_roundPrinted && m_subcommand != PollSubcommand::SampleGossip &&
         m_subcommand != PollSubcommand::Doctor) {
-        // Time was up within the first round: what is known by now is told.
+        // The time limit expired during the first round, so print the partial results.
         text = finishRound(m_lastEvent->wall, m_lastEvent->instant);
     }
     if (m_json) {
@@ -173,7 +173,7 @@ std::string PollPrinter::formatDiagnosis(const diagnosis::EndpointDiagnosis& fin
     return m_json ? diagnosisJson(finding, wall) : diagnosisText(finding);
 }
 
-/// Whether each thing that was asked for in this round brought an answer.
+/// Returns true if every request of this round got a complete response.
 bool PollPrinter::isComplete() const {
     switch (m_subcommand) {
         case PollSubcommand::Fetch:
@@ -188,7 +188,8 @@ bool PollPrinter::isComplete() const {
             return std::all_of(m_pings.begin(), m_pings.end(),
                                [](const auto& entry) { return entry.second; });
         case PollSubcommand::Poll:
-            // Of members the verdicts tell; an address without one was asked for by itself.
+            // Verdicts cover unresponsive members. An address without a node name was requested
+            // explicitly.
             return m_skippedCount == 0 &&
                    std::none_of(m_unanswered.begin(), m_unanswered.end(),
                                 [](const auto& entry) { return entry.second.name.empty(); });
@@ -209,7 +210,7 @@ bool PollPrinter::isHealthy() const {
     const bool hasProblem = std::any_of(findings.begin(), findings.end(), [](const auto& finding) {
         return finding.severity != diagnosis::Severity::Info;
     });
-    // A peek asks for single tables only, and nobody else's silence is its failure.
+    // A fetch concerns single member lists only, so the overall cluster health does not apply.
     return !hasProblem && m_complete &&
            (m_subcommand == PollSubcommand::Fetch || m_status->headline.healthy);
 }

@@ -17,34 +17,36 @@
 
 namespace swimscope::cli {
 
-/// Turns what a watching session reports into what is shown of it, in the form that was asked for.
-/// What is to be shown at once is returned at once; tables, verdicts and, where nothing goes on,
-/// findings wait for the end of a round. One class because each form shows what was heard until
-/// then.
+/// Formats the events of a polling session as text or JSON. Streaming output is returned
+/// immediately. Tables, verdicts and the findings of a one-shot run are returned at the end of a
+/// round. Kept as one class because every output format depends on the same accumulated state.
 class PollPrinter {
 public:
     explicit PollPrinter(const PollProgramOptions& options);
 
     std::string handle(const events::EventRecord& report);
-    /// The end of a round; nothing when people would read the same again.
+    /// Returns the output for a finished round. Text output is omitted if it is unchanged since the
+    /// last round.
     std::string finishRound(std::chrono::system_clock::time_point wall, base::Instant now);
-    /// The end of everything: what watching cost.
+    /// Returns the final output, including the traffic totals where applicable.
     std::string finish(std::chrono::system_clock::time_point wall);
     std::string formatDiagnosis(const diagnosis::EndpointDiagnosis& finding,
                                 std::chrono::system_clock::time_point wall) const;
 
-    /// Where lines go that strangers can make come again and again.
+    /// Returns the rate limiter for lines that remote hosts can trigger repeatedly.
     RepeatFilter& repeatFilter() { return m_repeatFilter; }
     const RepeatFilter& repeatFilter() const { return m_repeatFilter; }
 
-    /// When asking everybody again decides what is still open; nothing when nothing is.
+    /// Returns the time at which another poll can settle the undecided verdicts, or nullopt if
+    /// there are none.
     const std::optional<base::Instant>& undecidedUntil() const { return m_status->undecidedUntil; }
-    /// True while somebody is gone of whom no table has an address.
+    /// Returns true if there is a failed member whose address is in no member list.
     bool hasMemberWithoutAddress() const;
-    /// What is heard from here on serves the conclusions only: the rows have been shown.
+    /// Stops printing member rows, which were already printed. Further events only update the
+    /// verdicts and findings.
     void beginRecheck() { m_rowsPrinted = true; }
 
-    /// Nothing is wrong, and everything that was asked for was measured.
+    /// Returns true if there are no problems and all requested measurements succeeded.
     bool isHealthy() const;
 
 private:
@@ -57,31 +59,32 @@ private:
     std::string roundText() const;
     std::string tableText() const;
     bool isComplete() const;
-    /// Something goes on, so that findings are told as they come and go.
+    /// Returns true if the run is continuous, so findings are printed as they appear and are
+    /// resolved.
     bool isStreaming() const { return m_repeats || m_subcommand == PollSubcommand::SampleGossip; }
 
     const PollSubcommand m_subcommand;
     const bool m_json;
     const bool m_repeats;
     const std::string m_app;
-    /// The moment of the last report.
+    /// Time of the last event.
     std::optional<WallAnchor> m_lastEvent;
     bool m_roundPrinted = false;
     WallClockMapper m_wall;
     diagnosis::ClusterStatusRef m_status;
-    /// Of this round, by where it was asked.
+    /// Member views of the current round, by polled address.
     std::map<base::Endpoint, poller::MemberViewRef> m_views;
     std::map<base::Endpoint, poller::FetchFailed> m_unanswered;
     std::size_t m_skippedCount = 0;
     RepeatFilter m_repeatFilter;
-    /// Whose silence has been told in better words.
+    /// Unresponsive addresses for which a diagnosis has been printed.
     std::set<base::Endpoint> m_explained;
     LinkMap m_links;
-    /// Whether any ping of the tap was answered, by name.
+    /// For each node name, whether any gossip sampling ping was answered.
     std::map<std::string, bool> m_pings;
     events::PollerMetrics m_traffic;
     bool m_rowsPrinted = false;
-    /// Of the last round that is over.
+    /// Value of isComplete() at the end of the last round.
     bool m_complete = true;
     std::string m_lastText;
 };

@@ -16,7 +16,7 @@ namespace swimscope::cli {
 
 namespace {
 
-/// Silences and the like that are spelled out; the rest is counted.
+/// Maximum number of listed items, such as Alertmanager silences. The rest are elided.
 constexpr std::size_t kMaxListedRows = 50;
 constexpr std::size_t kMaxNamesListed = 10;
 

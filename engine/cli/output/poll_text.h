@@ -8,21 +8,22 @@
 #include "engine/events/event_record.h"
 #include "engine/poller/event.h"
 
-/// What a watcher learns as text for people. Everything that a peer said is made printable.
+/// Functions that format poller output as human-readable text. All text from peers is escaped.
 namespace swimscope::cli {
 
-/// Who answered and its table, by name; then its application's state as far as `dialect` reads it.
+/// Formats the responding node, its member list sorted by name, and as much of its application
+/// state as `app` can decode.
 std::string viewText(const poller::MemberView& view, std::string_view app);
 std::string diagnosisText(const diagnosis::EndpointDiagnosis& finding);
 std::string trafficText(const events::PollerMetrics& cost);
-/// A line for what the tap hears and measures; nothing for everything else.
+/// Returns a line for a gossip sampling event, or an empty string for other events.
 std::string gossipText(const poller::PollerEvent& event);
 
-/// A member's tags and its places in rings, or what else its metadata is.
+/// Formats a member's tags and ring memberships, or its raw metadata if it has neither.
 std::string metadataText(base::BytesView meta, const apps::Tags& ring = {});
-/// "a, b and 3 more"
+/// Joins names into text such as "a, b and 3 more".
 std::string namesText(const std::vector<std::string>& names);
-/// Each line of it under something else.
+/// Indents and escapes every line of `text`.
 std::string indentLines(std::string_view text);
 
 }  // namespace swimscope::cli

@@ -10,10 +10,10 @@ namespace swimscope::cli {
 
 namespace {
 
-/// Series that are told apart by who is behind them; beyond that only by what they say.
+/// Maximum number of series tracked per source. Further lines are grouped by topic only.
 constexpr std::size_t kMaxSeries = 256;
 
-/// What a sentence says, whatever the names and numbers in it are.
+/// Returns the template of a phrase, without the names and numbers in its arguments.
 std::string templateKey(const base::Phrase& phrase) {
     std::string text = phrase.key();
     for (const base::Argument& argument : phrase.arguments()) {
@@ -22,14 +22,15 @@ std::string templateKey(const base::Phrase& phrase) {
     return text;
 }
 
-/// So many equal messages of one sender are printed each time, for whoever waits for them.
+/// Number of identical messages from one sender that are printed before suppression starts, because
+/// scripts may wait for them.
 constexpr std::uint64_t kEqualMessages = 100;
 
-/// What is said, and who is behind it; nothing for what is always printed.
+/// Identifies a series by topic and source. An empty topic means that the line is always printed.
 struct SeriesKey {
     std::string topic;
     std::string source;
-    /// Lines of it that are printed before others are left out.
+    /// Number of lines printed before suppression starts.
     std::uint64_t limit = 1;
 };
 
@@ -52,7 +53,7 @@ struct SeriesKeyVisitor {
     SeriesKey operator()(const swim::Conflict& e) const {
         return {"conflict", std::string(e.existing.name())};
     }
-    /// Whoever waits for messages misses nothing of these.
+    /// Suppresses only empty or identical messages, so that no distinct message is lost.
     SeriesKey operator()(const apps::AppMessage& e) const {
         if (e.bytes.empty() && e.omitted == 0) {
             return {"empty message", e.from.ip.toString()};
@@ -110,7 +111,7 @@ int RepeatFilter::timeout(Clock::time_point now) const {
     return static_cast<int>(m_next ? std::max<long long>(left.count(), 0) : -1);
 }
 
-/// A series ends when nothing has come since it was told last.
+/// A series ends if no line has been suppressed since its last summary.
 std::string RepeatFilter::takeAll() {
     std::string text;
     for (auto series = m_series.begin(); series != m_series.end();) {

@@ -10,9 +10,9 @@
 
 namespace swimscope::cli {
 
-/// Keeps strangers from filling a log with lines that say the same again and again. The first of
-/// them is printed at once, of equal messages the first hundred; while others follow, every
-/// kSummaryInterval the last of them is, with how many like it were left out.
+/// Rate-limits repeated log lines, so that remote hosts cannot flood the log. The first line of a
+/// series is printed immediately, or the first 100 for identical messages. After that, the latest
+/// line is printed every kSummaryInterval with the number of omitted lines.
 class RepeatFilter {
 public:
     using Clock = std::chrono::steady_clock;
@@ -20,21 +20,23 @@ public:
 
     explicit RepeatFilter(bool json) : m_json(json) {}
 
-    /// What is to be printed of a report's line now.
+    /// Returns the event's line if it should be printed now, or an empty string if it is
+    /// suppressed.
     std::string filter(const events::EventRecord& report, std::string line, Clock::time_point now);
-    /// Lines that waited for their time, or, at the end, for nothing more.
+    /// Return the summaries of suppressed lines: takeDue() once the interval has elapsed, takeAll()
+    /// immediately.
     std::string takeDue(Clock::time_point now);
     std::string takeAll();
-    /// When due() is wanted next.
+    /// Returns the time at which takeDue() should be called next.
     std::optional<Clock::time_point> nextDue() const { return m_next; }
-    /// The same for poll(), which waits for ever at -1.
+    /// Returns the milliseconds until nextDue() as a poll() timeout, or -1 if nothing is due.
     int timeout(Clock::time_point now) const;
 
 private:
     struct Series {
         std::string last;
         std::uint64_t suppressed = 0;
-        /// After the first one.
+        /// Number of lines in the series after the first.
         std::uint64_t printed = 0;
     };
     std::string formatSummary(Series& series) const;

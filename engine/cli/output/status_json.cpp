@@ -12,15 +12,15 @@ JsonLine line(const char* event, const WallAnchor& now) {
     return line;
 }
 
-/// Only what the metadata says.
+/// Adds the field only if the value is not empty.
 void addIfNotEmpty(JsonLine& json, std::string_view key, const std::string& value) {
     if (!value.empty()) {
         json.add(key, value);
     }
 }
 
-/// A "verdict" for one member after the other: what a line has in common with the one before is
-/// written once. The members outlive it.
+/// Builds "verdict" lines, reusing the fields that a member shares with the previous one. The
+/// members must outlive the builder.
 class VerdictLineBuilder {
 public:
     explicit VerdictLineBuilder(const WallAnchor& now)
@@ -77,7 +77,7 @@ void printVerdicts(const diagnosis::MemberStatuses& previous,
                    const diagnosis::ClusterStatus& status, const WallAnchor& now,
                    const std::function<void(const std::string&)>& print) {
     VerdictLineBuilder formatLine(now);
-    // Both are in the order of names.
+    // Both lists are sorted by name.
     auto before = previous.begin();
     for (std::size_t row = 0; row < status.members.size(); ++row) {
         const diagnosis::MemberStatus& member = status.members[row];

@@ -7,18 +7,20 @@
 #include "engine/cli/output/wall_time.h"
 #include "engine/diagnosis/cluster_status.h"
 
-/// What is concluded about a cluster as JSON lines, each with at least "event" and "at".
+/// Functions that format the cluster status as JSON lines. Every line has at least "event" and
+/// "at".
 namespace swimscope::cli {
 
-/// A "verdict" for every member. `now` is the moment of saying it.
+/// Returns a "verdict" line for every member. `now` is the time of output.
 std::string verdictsJson(const diagnosis::ClusterStatus& status, const WallAnchor& now);
-/// The same of those of whom something was heard since `told`, one line after the other.
+/// Prints a "verdict" line for each member that was updated since `previous`.
 void printVerdicts(const diagnosis::MemberStatuses& previous,
                    const diagnosis::ClusterStatus& status, const WallAnchor& now,
                    const std::function<void(const std::string&)>& print);
-/// One "finding"; when it is over it has "until", and a "findingOver" follows.
+/// Returns a "finding" line. A resolved finding has "until" and is followed by a "findingOver"
+/// line.
 std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now);
-/// One "change", with the time at which it happened; of many newcomers one for each.
+/// Returns a "change" line with the time of the change. A batch of joins yields one line per node.
 std::string changeJson(const diagnosis::Change& change, const WallAnchor& now);
 
 }  // namespace swimscope::cli

@@ -13,10 +13,10 @@ namespace swimscope::cli {
 
 namespace {
 
-/// Members whom not everybody sees alike that are spelled out; the rest is counted.
+/// Maximum number of disagreements listed. The rest are only counted.
 constexpr std::size_t kMaxListed = 50;
 
-/// "7 members: 4 alive, 2 dead, 1 disputed"
+/// Returns text such as "7 members: 4 alive, 2 dead, 1 disputed".
 std::string countsText(const diagnosis::VerdictCounts& counts) {
     std::string text;
     for (const auto& [count, name] :
@@ -36,7 +36,7 @@ std::string verdictText(const diagnosis::NodeVerdict& verdict) {
            (verdict.disputed ? ", disputed" : "") + (verdict.indirect ? ", unread" : "");
 }
 
-/// Where a member stands in the table: what needs a look comes first.
+/// Returns the sort key for the table. Members that need attention come first.
 int sortRank(const diagnosis::NodeVerdict& verdict) {
     if (verdict.disputed) {
         return 1;
@@ -65,7 +65,8 @@ std::vector<std::string> makeRow(const diagnosis::MemberStatus& member, const Wa
             member.hasRecord() ? metadataText(member.identity()->meta(), member.ring()) : ""};
 }
 
-/// "c: suspect for a, b; alive for d"; nothing when all that are present say the same.
+/// Returns text such as "c: suspect for a, b; alive for d", or an empty string if all responding
+/// observers agree.
 std::string disagreementText(const diagnosis::ViewMatrix& views, std::size_t member) {
     std::map<std::string, std::vector<std::string>> sides;
     for (std::size_t i = 0; i < views.observers().size(); ++i) {
@@ -109,7 +110,7 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
     std::stable_sort(members.begin(), members.end(), [](const auto* a, const auto* b) {
         return sortRank(a->nodeVerdict()) < sortRank(b->nodeVerdict());
     });
-    // At the first look everything was so before.
+    // After the first poll no start time is known, so the SINCE column stays empty.
     const bool anyOnsetKnown = std::any_of(members.begin(), members.end(), [](const auto* member) {
         return !member->sinceIsUpperBound();
     });

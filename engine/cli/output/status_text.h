@@ -6,17 +6,17 @@
 #include "engine/cli/output/wall_time.h"
 #include "engine/diagnosis/cluster_status.h"
 
-/// What is concluded about a cluster as text for people. Everything that a peer said is made
-/// printable.
+/// Functions that format the cluster status as human-readable text. All text from peers is escaped.
 namespace swimscope::cli {
 
-/// "since 03:12:07", or "since before 03:12:07".
+/// Returns "since 03:12:07", or "since before 03:12:07" if the time is an upper bound.
 std::string sinceText(base::Instant since, bool isUpperBound, const WallAnchor& now);
 
-/// How many members there are by verdict, then each with how many agree, the gravest first; then
-/// what is said of those whom not everybody sees alike.
+/// Formats the member counts by verdict, a table of members with the most severe first, and the
+/// states on which observers disagree.
 std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor& now);
-/// Nothing for no findings; else a line each, with evidence and advice below it.
+/// Formats one line per finding, followed by its evidence and advice. Empty if there are no
+/// findings.
 std::string findingsText(std::span<const diagnosis::Finding> findings, const WallAnchor& now);
 
 }  // namespace swimscope::cli

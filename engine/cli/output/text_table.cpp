@@ -6,7 +6,7 @@ namespace swimscope::cli {
 
 namespace {
 
-/// So far a cell pushes its whole column aside; a longer one only what follows it in its own line.
+/// A cell widens its column up to this width. A longer cell shifts only the rest of its own row.
 constexpr std::size_t kMaxColumnWidth = 64;
 
 std::size_t displayWidth(const std::string& text) {

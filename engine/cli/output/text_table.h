@@ -5,9 +5,8 @@
 
 namespace swimscope::cli {
 
-/// Rows of cells as lines whose columns stand below each other, two blanks apart, without blanks at
-/// the end. A cell is as wide as it has code points; one that is very long pushes nothing aside in
-/// other lines. Rows may have different lengths.
+/// Formats rows as aligned columns, two spaces apart and without trailing spaces. Width is measured
+/// in code points. A very long cell affects only its own row. Rows may have different lengths.
 std::string alignColumns(const std::vector<std::vector<std::string>>& rows);
 
 }  // namespace swimscope::cli

@@ -40,7 +40,8 @@ WallAnchor WallClockMapper::stabilize(const WallAnchor& reading) {
     return {reading.instant, m_first->at(reading.instant)};
 }
 
-/// Every line has one, and the C library takes as long for it as for all the rest.
+/// Formats the digits directly, because every line has a timestamp and the C library would double
+/// the cost per line.
 std::string isoTime(std::chrono::system_clock::time_point wall) {
     using namespace std::chrono;
     const auto day = floor<days>(wall);

@@ -8,12 +8,13 @@
 
 namespace swimscope::cli {
 
-/// ISO 8601 in UTC with milliseconds: "2026-01-31T12:00:00.123Z".
+/// Formats a time as ISO 8601 in UTC with milliseconds: "2026-01-31T12:00:00.123Z".
 std::string isoTime(std::chrono::system_clock::time_point wall);
-/// Local time of day with milliseconds, for people: "12:00:00.123".
+/// Formats the local time of day with milliseconds: "12:00:00.123".
 std::string timeOfDay(std::chrono::system_clock::time_point wall);
 
-/// What the wall shows at an instant, by one moment at which both are known.
+/// A pair of monotonic and wall-clock readings, used to convert monotonic times to wall-clock
+/// times.
 struct WallAnchor {
     base::Instant instant{};
     std::chrono::system_clock::time_point wall;
@@ -24,8 +25,8 @@ struct WallAnchor {
     }
 };
 
-/// The two clocks are read one after the other, and a busy machine lets time pass between. The wall
-/// goes on from the first reading until it was set, so that one instant is always told alike.
+/// Removes the jitter caused by reading two clocks sequentially. It extrapolates from the first
+/// reading until the wall clock jumps, so that an instant always prints as the same time.
 class WallClockMapper {
 public:
     WallAnchor stabilize(const WallAnchor& reading);

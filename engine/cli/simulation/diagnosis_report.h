@@ -7,14 +7,14 @@
 
 namespace swimscope::cli {
 
-/// A table by cause, the worst first, the figures beside their goals, and the commands that show
-/// what went wrong.
+/// Formats a diagnosis study: a table of scores by cause, worst first, with their goals, and
+/// commands that reproduce the failures.
 std::string diagnosisText(const sim::DiagnosisStudy& study);
-/// One object on one line: shares between 0 and 1, counts as numbers.
+/// Formats a diagnosis study as one JSON line. Ratios range from 0 to 1.
 std::string diagnosisJson(const sim::DiagnosisStudy& study);
-/// The file engine/diagnosis/learnt_likelihood.inc.
+/// Generates the content of engine/diagnosis/learnt_likelihood.inc.
 std::string likelihoodTable(const std::vector<sim::SymptomCounts>& counts);
-/// What happened and what was said, line by line, and what came of it.
+/// Formats the transcript of one incident, followed by its diagnosis score.
 std::string incidentText(const sim::IncidentResult& result,
                          const std::vector<std::string>& transcript);
 

@@ -4,9 +4,9 @@
 
 namespace swimscope::cli {
 
-/// Processor seconds that this process has used in all.
+/// Returns the total CPU time used by this process, in seconds.
 double cpuSeconds();
-/// The most memory that this process ever held, in bytes.
+/// Returns the peak resident memory of this process, in bytes.
 std::uint64_t peakBytes();
 
 }  // namespace swimscope::cli

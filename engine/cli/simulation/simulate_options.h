@@ -10,17 +10,18 @@
 namespace swimscope::cli {
 
 struct SimulateOptions {
-    /// Not given: as the script says, else 50, seed 1, a minute; a cold start without a duration
-    /// runs until all agree.
+    /// If unset, the script's values apply, or 50 nodes, seed 1 and one minute by default. A cold
+    /// start without a duration runs until convergence.
     std::optional<std::size_t> nodes;
     std::optional<std::uint64_t> seed;
     std::optional<base::Duration> duration;
     std::string script;
-    /// Instead of a script: a saved run, which must come out with its hash.
+    /// Path of a saved run to replay instead of a script. The replay must reproduce the saved hash.
     std::string run;
     bool converged = false;
     bool json = false;
-    /// Instead of a script: faults drawn from the seed, then healing, `runs` seeds in a row.
+    /// Instead of a script, injects random faults and then heals them, for `runs` consecutive
+    /// seeds.
     bool adversary = false;
     std::size_t runs = 1;
 };
@@ -32,7 +33,8 @@ struct ParsedSimulateOptions {
     std::string error;
 };
 
-/// `arguments` without "simulate". Wrong ones give exit code 2 and one line in `error`.
+/// Parses the arguments that follow "simulate". Invalid arguments yield exit code 2 and a one-line
+/// `error`.
 ParsedSimulateOptions parseSimulateOptions(std::vector<std::string> arguments);
 
 }  // namespace swimscope::cli

@@ -23,10 +23,11 @@ namespace swimscope::cli {
 namespace {
 
 constexpr int kSlices = 500;
-/// A cold start whose end nobody named ends when all agree, or then.
+/// Time limit for a cold start without an explicit duration, which otherwise runs until
+/// convergence.
 constexpr base::Duration kMaxColdStart = std::chrono::minutes(10);
 
-/// A script from a file, or what the options alone amount to.
+/// Loads the script file, or builds a script from the options if no file is given.
 base::Result<sim::Script> loadScript(const SimulateOptions& options) {
     if (options.script.empty()) {
         sim::Script script;
@@ -61,7 +62,7 @@ void runWithProgress(sim::Cluster& cluster, base::Duration duration, int errors)
     cluster.runUntil(start + duration);
 }
 
-/// Runs until every node has started and lists every other.
+/// Runs until every node has started and lists all other nodes.
 void runUntilConverged(sim::Cluster& cluster, int errors) {
     ProgressBar bar(errors);
     const auto agreed = [&cluster] {
@@ -123,7 +124,7 @@ base::Result<sim::SavedRun> loadSavedRun(const std::string& path) {
     return run;
 }
 
-/// Runs a saved run to its end and compares the hash.
+/// Replays a saved run and verifies its hash.
 int replay(const SimulateOptions& options, int output, int errors) {
     const auto saved = loadSavedRun(options.run);
     const auto script = saved ? sim::parseSavedScript(*saved) : base::Error{saved.error()};

@@ -4,8 +4,8 @@
 
 namespace swimscope::cli {
 
-/// Runs a simulation to its end and prints what came of it. Returns the exit code. Figures go to
-/// `output`, progress to `errors` (file descriptors).
+/// Runs a simulation to completion and returns the exit code. Results go to the `output` descriptor
+/// and progress to `errors`.
 int runSimulation(const SimulateOptions& options, int output, int errors);
 
 }  // namespace swimscope::cli

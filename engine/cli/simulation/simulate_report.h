@@ -7,7 +7,7 @@
 
 namespace swimscope::cli {
 
-/// What a simulation was asked and what came of it, ready to be printed.
+/// Parameters and results of a simulation, for printing.
 struct SimulationResult {
     std::uint64_t seed = 0;
     std::uint64_t hash = 0;
@@ -15,7 +15,7 @@ struct SimulationResult {
     double virtualSeconds = 0;
     double cpuSeconds = 0;
     std::uint64_t peakBytes = 0;
-    /// When the agreement at the end began; nothing when there is none.
+    /// Time since which the cluster has been converged. Empty if it is not converged at the end.
     std::optional<base::Instant> convergedAt;
     std::uint64_t falseDeaths = 0;
     std::uint64_t falseDeathsOfHealthy = 0;
@@ -28,15 +28,16 @@ struct SimulationResult {
     std::vector<std::string> problems;
 };
 
-/// Everything but what the process knows of itself.
+/// Collects the results from the cluster. The caller fills in CPU time, memory and problems.
 SimulationResult collectResult(const sim::Cluster& cluster);
 
-/// A table for people, ending with the hash.
+/// Formats the result as a human-readable table that ends with the hash.
 std::string resultText(const SimulationResult& result);
-/// One JSON object on one line. Times are in milliseconds; what there is none of is null.
+/// Formats the result as one JSON line. Durations with the suffix "Ms" are in milliseconds, and
+/// missing values are null.
 std::string resultJson(const SimulationResult& result);
 
-/// Sixteen hexadecimal digits.
+/// Formats a hash as 16 hexadecimal digits.
 std::string hashText(std::uint64_t hash);
 
 }  // namespace swimscope::cli

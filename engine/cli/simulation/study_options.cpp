@@ -20,7 +20,7 @@ const std::map<std::string, StudyCommand::Kind> kKinds = {
     {"lifeguard", StudyCommand::Kind::Lifeguard},
     {"diagnosis", StudyCommand::Kind::Diagnosis}};
 
-/// What only the study of the diagnosis can be asked for, as typed.
+/// Raw values of the options that apply only to the diagnosis study.
 struct RawDiagnosisOptions {
     std::size_t incidents = 0;
     std::size_t each = 0;

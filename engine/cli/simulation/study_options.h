@@ -15,14 +15,15 @@ struct StudyCommand {
     enum class Format : std::uint8_t { Text, Json, Csv };
     Kind kind = Kind::Swim;
     Format format = Format::Text;
-    /// Also draws the charts into this file; empty for none.
+    /// Path of an SVG file for the charts. Empty disables them.
     std::string svgFile;
     sim::StudyOptions options;
-    /// Of the study "diagnosis", which has the seed above too.
+    /// Options of the "diagnosis" study. Its seed is copied from `options`.
     sim::DiagnosisStudyOptions diagnosis;
-    /// Tells each incident line by line instead of counting.
+    /// Prints the transcript of each incident instead of aggregate scores.
     bool explain = false;
-    /// Counts what each cause brings, for the diagnosis to reason with.
+    /// Counts the symptoms that each cause produces, to generate the likelihood table of the
+    /// diagnosis.
     bool learn = false;
 };
 
@@ -33,7 +34,8 @@ struct ParsedStudyCommand {
     std::string error;
 };
 
-/// `arguments` without "study". Wrong ones give exit code 2 and one line in `error`.
+/// Parses the arguments that follow "study". Invalid arguments yield exit code 2 and a one-line
+/// `error`.
 ParsedStudyCommand parseStudyCommand(std::vector<std::string> arguments);
 
 }  // namespace swimscope::cli

@@ -26,7 +26,7 @@ sim::StudyResult runExperiment(const StudyCommand& command, const sim::StudyProg
     return runLifeguardStudy(command.options, progress);
 }
 
-/// Of the whole study on one core of a usual computer.
+/// Returns the approximate duration of the full study on one core of a typical machine.
 const char* typicalDuration(StudyCommand::Kind kind) {
     switch (kind) {
         case StudyCommand::Kind::Swim:
@@ -78,8 +78,7 @@ int learnLikelihoods(const sim::DiagnosisStudyOptions& options, int output, int 
     return exitCodeAfter(writeText(output, likelihoodTable(counts)), errors, 0);
 }
 
-/// 1 when something was said that must never be: harmful advice, or health while something is
-/// wrong.
+/// Returns 1 if the diagnosis gave harmful advice or reported a faulty cluster as healthy.
 int runDiagnosis(const StudyCommand& command, int output, int errors) {
     if (command.explain) {
         return explainIncidents(command.diagnosis, output);
@@ -107,7 +106,7 @@ int runStudy(const StudyCommand& command, int output, int errors) {
     }
     std::ofstream svg;
     if (!command.svgFile.empty()) {
-        // Opened first: a study takes its time, and a wrong path should not cost it.
+        // Open the file first, so that an invalid path fails before the long study runs.
         svg.open(command.svgFile, std::ios::binary);
         if (!svg) {
             writeText(errors, "swimscope-node: " + command.svgFile + " cannot be written\n");

@@ -4,8 +4,8 @@
 
 namespace swimscope::cli {
 
-/// Runs a study to its end and prints its tables. Returns the exit code. Results go to `output`,
-/// progress and failures to `errors` (file descriptors).
+/// Runs a study to completion, prints its tables and returns the exit code. Results go to the
+/// `output` descriptor, and progress and failures to `errors`.
 int runStudy(const StudyCommand& command, int output, int errors);
 
 }  // namespace swimscope::cli

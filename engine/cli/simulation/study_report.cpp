@@ -11,7 +11,7 @@ namespace swimscope::cli {
 
 namespace {
 
-/// A table as words, its header first.
+/// Returns the cells of a table as text, header row first.
 std::vector<std::vector<std::string>> formatCells(const sim::StudyTable& table) {
     std::vector<std::vector<std::string>> cells{table.columns};
     for (std::size_t row = 0; row < table.rows.size(); ++row) {
@@ -45,7 +45,7 @@ std::string alignedTable(const sim::StudyTable& table) {
     return text;
 }
 
-/// What was never reached has no number.
+/// Returns null for a non-finite value, which marks an event that never occurred.
 std::string jsonNumber(double number) {
     return std::isfinite(number) ? shortNumber(number) : "null";
 }
@@ -69,7 +69,7 @@ std::string jsonTable(const sim::StudyTable& table) {
     return text + "]}";
 }
 
-/// Quoted where a comma or quote would break the row.
+/// Quotes the field if it contains a comma, quote or newline.
 std::string csvField(const std::string& text) {
     if (text.find_first_of(",\"\n") == std::string::npos) {
         return text;

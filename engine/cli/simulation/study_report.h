@@ -6,16 +6,17 @@
 
 namespace swimscope::cli {
 
-/// Settings, tables with aligned columns, and the figures that sum them up.
+/// Formats a study as text: its settings, aligned tables and summary metrics.
 std::string studyText(const sim::StudyResult& result);
-/// One line: name, settings, every figure as a field of its own, and the tables as rows of numbers.
+/// Formats a study as one JSON line with its name, settings, one field per metric and the table
+/// rows.
 std::string studyJson(const sim::StudyResult& result);
-/// Every table under a line of its own with its title, settings as comments in front.
+/// Formats a study as CSV. The settings and table titles are written as comment lines.
 std::string studyCsv(const sim::StudyResult& result);
-/// All charts under each other, as one picture.
+/// Renders all charts, stacked vertically, as one SVG image.
 std::string studySvg(const sim::StudyResult& result);
 
-/// Up to four significant digits, without trailing zeros.
+/// Formats a number with up to four significant digits and no trailing zeros.
 std::string shortNumber(double number);
 
 }  // namespace swimscope::cli

@@ -16,10 +16,10 @@ constexpr double kChartHeight = 400;
 constexpr double kLeft = 70;
 constexpr double kRight = 190;
 constexpr double kTop = 66;
-/// Lines of more points are drawn without dots.
+/// Series with more points are drawn without point markers.
 constexpr std::size_t kMaxDots = 16;
 constexpr double kBottom = 52;
-/// Told apart by people with any colour vision, on white.
+/// Color-blind-safe palette for a white background.
 constexpr std::array kColors = {"#0072b2", "#d55e00", "#009e73", "#cc79a7",
                                 "#e69f00", "#56b4e9", "#5b5b5b", "#000000"};
 
@@ -49,7 +49,7 @@ std::string pixels(double number) {
     return text;
 }
 
-/// One axis: where a value lies between 0 and 1, and which values get a mark.
+/// Chart axis that maps values to the range 0 to 1 and computes tick positions.
 class Axis {
 public:
     explicit Axis(bool logarithmic) : m_logarithmic(logarithmic) {}
@@ -61,7 +61,8 @@ public:
         m_low = std::min(m_low, value);
         m_high = std::max(m_high, value);
     }
-    /// After all values were held; an axis without any is still one.
+    /// Fixes the range after all values have been included. An axis without values gets a default
+    /// range.
     void finalize() {
         if (m_low > m_high) {
             m_low = m_high = 1;
@@ -73,7 +74,7 @@ public:
         m_low = std::min(m_low, 0.0);
         m_high = m_high > m_low ? m_high : m_low + 1;
     }
-    /// So that the highest line does not lie on the edge.
+    /// Extends the range so that the highest series does not touch the edge.
     void addHeadroom() {
         m_high = m_logarithmic ? m_high * std::pow(m_high / m_low, 0.08)
                                : m_high + 0.08 * (m_high - m_low);
@@ -172,7 +173,7 @@ private:
         return text;
     }
 
-    /// What is measured and its theory share a colour when they follow each other.
+    /// A theoretical series uses the color of the measured series that precedes it.
     std::string line(const sim::StudyChart::Line& line, std::size_t number) const {
         std::size_t color = 0;
         for (std::size_t i = 1; i <= number; ++i) {

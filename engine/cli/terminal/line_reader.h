@@ -6,21 +6,21 @@
 
 namespace swimscope::cli {
 
-/// Cuts a stream of text into lines. A line over kMaxLine is thrown away, and told once.
+/// Splits a text stream into lines. A line longer than kMaxLine is discarded and reported once.
 class LineReader {
 public:
     static constexpr std::size_t kMaxLine = 8u << 20;
 
     struct Line {
         std::string text;
-        /// The line was thrown away; `text` is empty.
+        /// True if the line was discarded, in which case `text` is empty.
         bool tooLong = false;
     };
 
     void feed(std::string_view text);
-    /// The input is over: what has no line end is a line too.
+    /// Marks the end of the input. Remaining text without a newline becomes the last line.
     void end() { m_ended = true; }
-    /// The next whole line without its end, or nothing.
+    /// Returns the next complete line without its terminator, or nullopt if there is none.
     std::optional<Line> next();
 
 private:
@@ -29,7 +29,7 @@ private:
 
     std::string m_text;
     std::size_t m_offset = 0;
-    /// Up to here there is no line end.
+    /// Offset up to which the buffer has been searched for a newline.
     std::size_t m_searched = 0;
     bool m_skipping = false;
     bool m_ended = false;

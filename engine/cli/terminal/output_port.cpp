@@ -13,9 +13,9 @@
 
 namespace swimscope::cli {
 
-// A pipe or a terminal is opened anew, which gives a description of our own that may be
-// non-blocking. A socket can be told so in each call. A file never makes anybody wait long. Where
-// none of that works a pipe that polls writable still takes PIPE_BUF bytes without waiting.
+// A pipe or terminal is reopened to get a private file description that can be non-blocking. A
+// socket uses MSG_DONTWAIT, and a regular file does not block for long. As a fallback, a pipe that
+// polls writable accepts PIPE_BUF bytes without blocking.
 OutputPort::OutputPort(int fd) : m_fd(fd) {
     struct stat status {};
     if (::fstat(fd, &status) != 0) {
@@ -71,8 +71,8 @@ bool OutputPort::flush() {
         }
         m_offset += static_cast<std::size_t>(written);
     }
-    // The front is only given back when it is most of the buffer, so that a slow reader does not
-    // make every write move all that waits.
+    // Compact only when at least half of the buffer is written, so that a slow reader does not
+    // cause a move on every write.
     if (m_offset * 2 >= m_text.size()) {
         m_text.erase(0, m_offset);
         m_offset = 0;

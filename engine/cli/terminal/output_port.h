@@ -7,9 +7,9 @@
 
 namespace swimscope::cli {
 
-/// Text on its way to a descriptor that may be slow, stuck or gone. Nothing here ever blocks: what
-/// the reader does not take waits in a buffer, and whoever fills it looks at pending(). The
-/// descriptor itself stays as it was given, because other programs may share it.
+/// Buffered, non-blocking writer for a file descriptor whose reader may be slow, stuck or gone.
+/// Callers apply backpressure by checking pending(). The descriptor's flags are not changed,
+/// because other processes may share it.
 class OutputPort {
 public:
     explicit OutputPort(int fd);
@@ -18,14 +18,16 @@ public:
     ~OutputPort();
 
     void append(std::string_view text) { m_text += text; }
-    /// Writes what can be written now; false when nobody reads any more, or nothing can be written.
+    /// Writes as much as possible without blocking. Returns false if the reader is gone or a write
+    /// fails.
     bool flush();
-    /// Why nothing can be written, as errno says it; 0 while it can, and when only the reader went.
+    /// Returns the errno value of a failed write. Returns 0 if none failed or the reader merely
+    /// closed its end.
     int error() const { return m_error; }
-    /// The end: waits until a slow reader has taken everything, unless `signals` becomes readable,
-    /// or `told` says that it was; then a reader that takes nothing for `patience` gets no more.
+    /// Blocks until all output is written. Once `signals` is readable, or if `signaled` is true, it
+    /// gives up when the reader accepts nothing for `timeout`.
     void finish(int signals, bool signaled, std::chrono::milliseconds timeout);
-    /// Bytes that wait; POLLOUT on fd() says when to flush again.
+    /// Returns the number of buffered bytes. Call flush() again when fd() reports POLLOUT.
     std::size_t pending() const { return m_text.size() - m_offset; }
     int fd() const { return m_fd; }
 

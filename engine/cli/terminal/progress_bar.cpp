@@ -25,7 +25,7 @@ void writeAll(int descriptor, const std::string& text) {
     while (done < text.size()) {
         const ssize_t wrote = ::write(descriptor, text.data() + done, text.size() - done);
         if (wrote <= 0) {
-            // Progress is a courtesy: nobody may fail because it cannot be shown.
+            // Progress output is optional, so ignore write errors.
             return;
         }
         done += static_cast<std::size_t>(wrote);

@@ -4,17 +4,18 @@
 
 namespace swimscope::cli {
 
-/// Shows how far a long piece of work is: a bar that is drawn again in place on a terminal, else a
-/// line every few seconds while it grows. Nothing is shown for work that is done within a second.
+/// Displays the progress of a long task, as a bar on a terminal and otherwise as a line every few
+/// seconds. Nothing is displayed during the first second.
 class ProgressBar {
 public:
-    /// Writes to a file descriptor.
+    /// Creates a progress bar that writes to a file descriptor.
     explicit ProgressBar(int descriptor);
     ~ProgressBar();
     ProgressBar(const ProgressBar&) = delete;
     ProgressBar& operator=(const ProgressBar&) = delete;
 
-    /// `share` between 0 and 1; `text` says what is being done. Cheap to call often.
+    /// Updates the display with a `fraction` from 0 to 1 and a description of the task. Cheap to
+    /// call often.
     void show(double fraction, const std::string& text);
     /// Removes the bar.
     void finish();
@@ -23,9 +24,9 @@ private:
     int m_descriptor;
     bool m_terminal;
     bool m_drawn = false;
-    /// Shown last.
+    /// Last displayed percentage.
     int m_percent = -1;
-    /// Milliseconds of a clock that only goes forward.
+    /// Monotonic timestamps in milliseconds.
     long long m_startedAt;
     long long m_lastUpdate;
 };

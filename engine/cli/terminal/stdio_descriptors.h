@@ -2,12 +2,12 @@
 
 namespace swimscope::cli {
 
-/// Where the program reads and writes; tests use pipes.
+/// File descriptors for the program's input and output. Tests substitute pipes.
 struct Stdio {
     int input = 0;
     int output = 1;
     int errors = 2;
-    /// Readable when the program shall leave and end (a signalfd); -1 for none.
+    /// A signalfd that becomes readable when the program should leave and exit, or -1 for none.
     int signals = -1;
 };
 

@@ -24,7 +24,7 @@ inline bool pollOrThrow(std::span<pollfd> fds, int timeoutMs) {
     return !(ready < 0 && errno == EINTR) && checkCall(ready, "poll") >= 0;
 }
 
-/// A descriptor that the engine thread makes readable, and that closes itself.
+/// Owns an eventfd through which the engine thread wakes the main loop.
 struct WakeUp {
     const int fd = checkCall(eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK), "eventfd");
     WakeUp() = default;

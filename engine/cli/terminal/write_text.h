@@ -4,12 +4,12 @@
 
 namespace swimscope::cli {
 
-/// Writes all of it to a file descriptor, waiting where a reader is slow; stops without a word when
-/// nobody reads any more. Returns why it could not be written, as errno says it, or 0.
+/// Writes all of `text` to a descriptor, blocking for a slow reader. Returns 0 on success or if the
+/// reader has closed its end, and otherwise the errno value.
 int writeText(int descriptor, std::string_view text);
 
-/// What a program ends with: `code`, or 1 after `error` kept its output from being written, which
-/// is then told on `errors`.
+/// Returns `code` if `error` is 0. Otherwise prints the write error to the `errors` descriptor and
+/// returns 1.
 int exitCodeAfter(int error, int errors, int code);
 
 }  // namespace swimscope::cli

@@ -8,8 +8,8 @@
 
 namespace swimscope::diagnosis {
 
-/// Why a cluster with these members takes in none but its own servers; nothing where others may
-/// join.
+/// Returns an explanation if a cluster with these members admits only its own servers, or nullopt
+/// if other nodes may join.
 std::optional<base::Phrase> serverOnlyReason(const std::vector<poller::ViewRow>& members);
 
 }  // namespace swimscope::diagnosis

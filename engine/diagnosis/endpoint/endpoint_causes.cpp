@@ -26,7 +26,8 @@ std::string formatAddress(const EndpointCheckResult& check) {
     return check.address.toString();
 }
 
-/// The first experiment that came to this, or else the first one of all.
+/// Returns the first response that is one of `replies`, or else the response to the initial
+/// push/pull.
 const CheckResponse& findResponse(const EndpointCheckResult& check,
                                   std::initializer_list<CheckReply> replies) {
     for (const CheckResponse& response : check.responses) {
@@ -39,7 +40,8 @@ const CheckResponse& findResponse(const EndpointCheckResult& check,
     return firstResponse(check);
 }
 
-/// Where to go instead; it is known where the port is a product's.
+/// Returns advice on which port to use. It names the product if the checked port is a known product
+/// port.
 Phrase gossipPortAdvice(const EndpointCheckResult& check) {
     const auto port = apps::findProductPort(check.address.port);
     return port && port->use != apps::PortUse::Gossip
@@ -372,7 +374,7 @@ EndpointMessage describeUdpBlocked(const EndpointCheckResult& check) {
             &firstResponse(check)};
 }
 
-/// A namespace of its own, so that the short names of signs stay in it.
+/// A separate namespace confines the unqualified enumerator names.
 namespace endpoint_table {
 
 using enum EndpointSign;
@@ -380,7 +382,7 @@ using enum EndpointSign;
 constexpr std::array kCauses{
     EndpointCause{
         CauseCode::NameUnknown, {NameUnknown}, {}, {NameUnknown}, {}, describeNameUnknown},
-    // A send that is refused with EPERM has this cause and no other.
+    // A send that fails with EPERM has no other cause.
     EndpointCause{CauseCode::LocalFirewall,
                   {Forbidden},
                   {},
@@ -506,7 +508,7 @@ constexpr std::array kCauses{
                   {NameVaries},
                   {},
                   describeDuplicateAddress},
-    // A balancer usually passes on streams alone.
+    // A load balancer usually forwards only TCP.
     EndpointCause{CauseCode::LoadBalancer,
                   {NameVaries},
                   {},

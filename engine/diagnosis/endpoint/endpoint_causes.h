@@ -10,23 +10,23 @@
 
 namespace swimscope::diagnosis {
 
-/// What is said of a contact, and whose bytes decided.
+/// The text and advice for an endpoint, and the response that determined them.
 struct EndpointMessage {
     base::Phrase text;
     base::Phrase advice;
     const poller::CheckResponse* decisiveResponse = nullptr;
 };
 
-/// One thing that can be wrong with a contact.
+/// A rule that maps the signs observed at an endpoint to a cause.
 struct EndpointCause {
     CauseCode code;
-    /// Without all of these it is not this cause.
+    /// Signs that must all be present.
     EndpointSigns requiresAll;
-    /// Nor without one of these, where there are any.
+    /// Signs of which at least one must be present. Ignored if empty.
     EndpointSigns requiresAny;
-    /// Signs that it brings about.
+    /// Signs that this cause explains.
     EndpointSigns explains;
-    /// Signs that rule it out.
+    /// Signs that rule out this cause.
     EndpointSigns excludedBy;
     EndpointMessage (*describe)(const poller::EndpointCheckResult& check);
 
@@ -36,12 +36,13 @@ struct EndpointCause {
     }
 };
 
-/// The likelier ones first.
+/// Returns all endpoint rules, most likely cause first.
 std::span<const EndpointCause> endpointCauses();
-/// The one that fits and explains most, of equals the likelier; nothing without symptoms.
+/// Returns the matching cause that explains the most symptoms, preferring the more likely one in a
+/// tie. Returns null if there are no symptoms.
 const EndpointCause* findCause(EndpointSigns signs);
 
-/// Of a contact that is as it should be.
+/// Returns the message for a healthy endpoint.
 EndpointMessage describeHealthy(const poller::EndpointCheckResult& check);
 
 }  // namespace swimscope::diagnosis

@@ -15,8 +15,8 @@ int severityRank(const EndpointDiagnosis& finding) {
                               : static_cast<int>(finding.inbound == InboundStatus::Closed);
 }
 
-/// Who neither acknowledges our pings nor sends its own may still hear neither; who gave its table
-/// lives, so that datagrams are lost on the way.
+/// A missing reverse ping counts as blocked only if the node returned its member list. That proves
+/// the node is running, so the packets were lost in transit.
 InboundStatus inboundStatus(const poller::EndpointCheckResult& check) {
     if (!check.reversePingRequested) {
         return InboundStatus::NotRequested;

@@ -13,42 +13,45 @@
 
 namespace swimscope::diagnosis {
 
-/// Whether a contact can ping this computer, without which whoever joins is accused all the time.
+/// Whether the endpoint can ping this host. If it cannot, a node that joins from here is suspected
+/// constantly.
 enum class InboundStatus : std::uint8_t { NotRequested, NotMeasured, Open, Closed };
 
-/// What an examination of one contact leads to: one sentence, what it rests on, what to do.
+/// The result of checking one endpoint: a summary, the evidence and advice.
 struct EndpointDiagnosis {
-    /// Nothing: the contact is as it should be.
+    /// Empty if the endpoint is healthy.
     std::optional<CauseCode> cause;
-    /// A member answers there in at least one way, though something may be wrong with it.
+    /// True if a node responds over at least one transport, even if it has a problem.
     bool responds = false;
     base::Endpoint address;
-    /// Who lives there, as far as it told; "" when it did not.
+    /// Name of the responding node, or empty if it was not identified.
     std::string node;
     base::Phrase text;
-    /// What was done and what came back, a line each.
+    /// One line for each request and its response.
     std::vector<base::Phrase> evidence;
-    /// The bytes that decided, at most poller::kMaxEvidence.
+    /// The response bytes that determined the cause, at most poller::kMaxEvidence.
     base::Bytes bytes;
     base::Phrase advice;
     InboundStatus inbound = InboundStatus::NotRequested;
-    /// The same for a person, with what to do; empty when nobody asked.
+    /// Explains `inbound` to the user, with advice. Empty if the inbound check was not requested.
     base::Phrase joinAdvice;
-    /// Of keys in the wrong order: the place among ours, from 0, of the one that is read there.
+    /// For CauseCode::KeyOrder, the zero-based index of the local key that the node accepts.
     std::optional<std::size_t> key;
 
     bool healthy() const { return !cause; }
     bool operator==(const EndpointDiagnosis&) const = default;
 };
 
-/// Somebody is there who does not take us in as we are configured, and waiting changes nothing.
+/// Returns true if the endpoint rejects a join with the current configuration, so retrying cannot
+/// help.
 bool preventsJoin(const EndpointDiagnosis& finding);
 
 using EndpointDiagnoses = std::vector<EndpointDiagnosis>;
 
-/// The likeliest cause that explains most of what the contact showed and that none of it excludes.
+/// Diagnoses an endpoint. Selects the most likely cause that explains the most symptoms and is not
+/// ruled out.
 EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check);
-/// The worst of several, which a person should hear first; of equals the first. Not empty.
+/// Returns the most severe diagnosis, or the first one in a tie. `findings` must not be empty.
 const EndpointDiagnosis& worstDiagnosis(const EndpointDiagnoses& findings);
 
 }  // namespace swimscope::diagnosis

@@ -17,7 +17,8 @@ using poller::CheckResponse;
 using poller::EndpointCheckResult;
 using poller::PingResult;
 
-/// A peer's words as they may be shown: nothing in them moves a terminal's cursor.
+/// Removes control characters and invalid UTF-8 from a peer's text, so it is safe to print to a
+/// terminal.
 std::string sanitize(std::string_view text) {
     std::string out;
     base::BytesView rest = base::asBytes(text);
@@ -39,7 +40,7 @@ std::string sanitize(std::string_view text) {
     return out;
 }
 
-/// An empty one for what is not said.
+/// Appends `detail` in parentheses unless it is empty.
 Phrase appendDetail(const Phrase& text, const std::string& detail) {
     return detail.empty() ? text : phrase("{0} ({1})", text, detail);
 }

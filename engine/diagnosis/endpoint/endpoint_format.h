@@ -12,7 +12,7 @@ namespace swimscope::diagnosis {
 /// Returns untrusted text in single quotes, truncated and without control characters.
 std::string quoteUntrusted(std::string_view text);
 
-/// What was done and what came back, a line each.
+/// Formats each request of an endpoint check and its response as one line.
 std::vector<base::Phrase> formatEvidence(const poller::EndpointCheckResult& check);
 
 }  // namespace swimscope::diagnosis

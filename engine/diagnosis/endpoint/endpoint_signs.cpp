@@ -27,7 +27,7 @@ EndpointSign signForFailure(io::Failure failure) {
     }
 }
 
-/// What the push/pull shows that was sent as we are configured.
+/// Classifies the response to the initial push/pull, which uses the configured key and label.
 EndpointSign signForResponse(const CheckResponse& first) {
     switch (first.reply) {
         case CheckReply::NotConnected:
@@ -70,7 +70,7 @@ bool isMemberlistReply(CheckReply reply) {
            reply == CheckReply::WrongKey || reply == CheckReply::Plaintext;
 }
 
-/// What the further experiments show.
+/// Adds the signs shown by a follow-up request.
 void addFollowUpSigns(const CheckResponse& response, EndpointSigns& signs) {
     const CheckReply reply = response.reply;
     const bool web = reply == CheckReply::Http || reply == CheckReply::Http2;
@@ -105,7 +105,8 @@ void addFollowUpSigns(const CheckResponse& response, EndpointSigns& signs) {
     }
 }
 
-/// Somebody answers, and not to the name that is expected or that the table has for the address.
+/// Returns true if the responding node has neither the expected name nor the name that the member
+/// list has for this address.
 bool hasUnexpectedName(const EndpointCheckResult& check, const poller::NameLookup& naming) {
     const bool known = !naming.name.empty();
     const bool denied =

@@ -8,46 +8,46 @@
 
 namespace swimscope::diagnosis {
 
-/// What an examined contact showed, one fact each.
+/// A single fact observed during an endpoint check.
 enum class EndpointSign : std::uint8_t {
-    // Symptoms: a contact that is as it should be has none of them.
-    NameUnknown,     ///< the host name has no address
-    Refused,         ///< its host refuses the port
-    NoRoute,         ///< nothing comes back, or a router says that there is no such host
-    NoNetwork,       ///< this computer has no way to any such address
-    Forbidden,       ///< this computer refuses to send
-    Unresponsive,    ///< takes streams and says nothing
-    Closed,          ///< closes streams without a byte
-    Truncated,       ///< begins an answer and does not end it
-    NoAck,           ///< datagrams are not answered
-    Encrypted,       ///< answers encrypted, and we have no key
-    WrongKey,        ///< answers with a key that we do not have
-    KeyRequired,     ///< answers in the clear that it wants encryption
-    KeyRefused,      ///< does not read what our first key sealed
-    Plaintext,       ///< answers in the clear, and we encrypt
-    KeyUnsupported,  ///< answers in the clear that it can not read what is encrypted
+    // Symptoms. A healthy endpoint has none of these.
+    NameUnknown,     ///< The host name does not resolve.
+    Refused,         ///< The connection is refused.
+    NoRoute,         ///< The connection times out or the host is unreachable.
+    NoNetwork,       ///< This host has no route to the network.
+    Forbidden,       ///< This host's firewall blocks the send.
+    Unresponsive,    ///< Accepts TCP connections but sends no data.
+    Closed,          ///< Closes TCP connections without sending data.
+    Truncated,       ///< Sends an incomplete response.
+    NoAck,           ///< Does not answer UDP pings.
+    Encrypted,       ///< Responds encrypted, and no key is configured.
+    WrongKey,        ///< Responds with an unknown key.
+    KeyRequired,     ///< Responds in plaintext that encryption is required.
+    KeyRefused,      ///< Cannot decrypt messages that use the primary local key.
+    Plaintext,       ///< Responds in plaintext although a key is configured.
+    KeyUnsupported,  ///< Responds in plaintext that it does not support encryption.
     Http,
     Tls,
-    UnknownProtocol,  ///< answers with bytes that are nobody's
-    UnexpectedName,   ///< not the one lives there whom we expect, or whom the table places there
-    NameVaries,       ///< another one answers each time
-    LocalVersionRejected,  ///< members of our versions are not taken in
+    UnknownProtocol,       ///< Responds in an unknown protocol.
+    UnexpectedName,        ///< The node is not the one expected or listed for this address.
+    NameVaries,            ///< A different node responds each time.
+    LocalVersionRejected,  ///< The cluster rejects the local node's protocol versions.
     VersionConflict,
-    // What tells causes apart.
-    MemberList,        ///< gave its table, whatever it took
-    UdpAck,            ///< answers datagrams
-    TcpAck,            ///< answers a ping on a stream
-    OtherKeyAccepted,  ///< reads another one of our keys
-    LabelNotExpected,  ///< understands us without our label
-    LabelMismatch,     ///< reads labels, and ours is not its own
-    LabelUnsupported,  ///< does not know what a label is
-    Dskit,             ///< speaks memberlist over dskit's transport
-    Swapped,           ///< whom the table places there answers at the address of who lives there
-    SharedAddress,     ///< the table places several living members there
-    OtherPort,         ///< the port is a product's, for something else than gossip
+    // Signs that only distinguish between causes.
+    MemberList,        ///< Returned its member list in some attempt.
+    UdpAck,            ///< Answers UDP pings.
+    TcpAck,            ///< Answers TCP pings.
+    OtherKeyAccepted,  ///< Accepts one of the secondary local keys.
+    LabelNotExpected,  ///< Responds when the label is omitted.
+    LabelMismatch,     ///< Supports labels but expects a different one.
+    LabelUnsupported,  ///< Does not support labels.
+    Dskit,             ///< Uses memberlist over the dskit transport.
+    Swapped,           ///< The node listed for this address responds at the responder's address.
+    SharedAddress,     ///< The member list has several live nodes at this address.
+    OtherPort,         ///< The port is a known product port that is not used for gossip.
 };
 
-/// A set of signs.
+/// A set of EndpointSign values.
 class EndpointSigns {
 public:
     constexpr EndpointSigns() = default;
@@ -74,7 +74,7 @@ private:
     std::uint64_t m_bits = 0;
 };
 
-/// Those that need a cause.
+/// Returns the subset of `signs` that are symptoms and so need a cause.
 EndpointSigns filterSymptoms(EndpointSigns signs);
 EndpointSigns collectSigns(const poller::EndpointCheckResult& check);
 

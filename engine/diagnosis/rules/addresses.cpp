@@ -6,7 +6,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Where it answered us; nothing when its table was never read.
+/// Returns the address at which the node responds, or null if its member list was never fetched.
 const base::Endpoint* respondingAddress(const ClusterSnapshot& snapshot, std::string_view name) {
     const Reachability* reach = snapshot.reachability().find(name);
     return reach && reach->stableAddress ? &*reach->stableAddress : nullptr;
@@ -19,7 +19,7 @@ std::vector<ReportedAddress> reportedAddresses(const ClusterSnapshot& snapshot,
     std::vector<ReportedAddress> all;
     for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
         const poller::ViewRow* row = snapshot.row(member, responder);
-        // Whoever could not be named may be the member itself.
+        // Skip unidentified observers, which may be the member itself.
         if (!row || row->state == poller::ReportedState::Dead ||
             row->state == poller::ReportedState::Left ||
             snapshot.view(responder).observer.empty()) {
@@ -89,7 +89,7 @@ bool findAddressClash(const ClusterSnapshot& snapshot, std::size_t member,
                 first ? *advertised : *otherAdvertised, first ? *otherAdvertised : *advertised));
             return true;
         }
-        // Perhaps it says another thing by now.
+        // The other node's view is older, so it may advertise a different address by now.
         const ViewMatrix& matrix = snapshot.matrix();
         const auto column = matrix.findObserver(otherName);
         if (!snapshot.isOneShot() && column &&

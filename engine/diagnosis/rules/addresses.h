@@ -9,14 +9,14 @@
 #include "engine/diagnosis/state/address_history.h"
 #include "engine/diagnosis/state/cluster_snapshot.h"
 
-/// Where members are: by their own word, and by the others'.
+/// Helpers that compare the address a node advertises with the addresses that its peers report.
 namespace swimscope::diagnosis {
 
-/// One place that is given for a living member, and who gives it.
+/// An address reported for a live member, and the observers that report it.
 struct ReportedAddress {
     base::Endpoint address;
     std::vector<std::string> reporters;
-    /// Where it was heard, when that is no member's table.
+    /// The source of the address if it is not a member list.
     Phrase source{};
 
     Phrase formatSources(std::size_t limit) const {
@@ -24,24 +24,24 @@ struct ReportedAddress {
     }
 };
 
-/// The places of a member that is alive for somebody, the one that most hold first.
+/// Returns the addresses reported for a live member, most common first.
 std::vector<ReportedAddress> reportedAddresses(const ClusterSnapshot& snapshot, std::size_t member);
 
-/// Where a member says itself that it is, when it was last read; nothing when it never was.
+/// Returns the address in the member's own latest view, or nullopt if that was never fetched.
 std::optional<base::Endpoint> advertisedAddress(const ClusterSnapshot& snapshot,
                                                 std::size_t member);
 
-/// Another one has answered at its address, or says that it is there: what happens at that address
-/// may be either's.
+/// Returns true if another node responds at or advertises the member's address, so results for that
+/// address are ambiguous.
 bool hasSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory& names,
                       std::size_t member);
 
-/// It says that it is where another member answers: they advertise each other's address, or one
-/// address is given to two. False when nobody else is there.
+/// Reports swapped or duplicate addresses if `member` advertises an address at which another node
+/// responds. Returns false if it does not.
 bool findAddressClash(const ClusterSnapshot& snapshot, std::size_t member,
                       std::vector<Finding>& out);
 
-/// `a` says that it is at `placeOfB`, and the other way round.
+/// Builds the finding for `a` advertising `addressOfB` and `b` advertising `addressOfA`.
 Finding makeSwappedAddressFinding(std::string_view a, std::string_view b,
                                   const base::Endpoint& addressOfB,
                                   const base::Endpoint& addressOfA);

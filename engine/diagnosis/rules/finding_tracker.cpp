@@ -12,28 +12,29 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// What comes back within this has not been over.
+/// A finding that recurs within this time is reopened instead of reported as new.
 constexpr base::Duration kReopenWindow = std::chrono::seconds(30);
 
-/// While some lose a member and others find it again, one look may show neither; and one that
-/// misses a round of looking shows nothing of its state.
+/// Bridges a single evaluation without the symptom, for example while peers lose and find a node or
+/// while a node misses a poll round.
 constexpr base::Duration kShortLinger = std::chrono::milliseconds(1500);
 
-/// Until everybody was read once more: a round begins five seconds after the last one, and takes
-/// time itself.
+/// Time until all nodes have been polled again: the five-second interval plus the duration of a
+/// round.
 constexpr base::Duration kNextPollRound = std::chrono::seconds(7);
 
-/// What is seen and not explained tells less than a cause.
+/// Returns true for a generic finding that reports a symptom without a cause.
 bool isUnexplained(const Finding& finding) {
     return finding.cause == CauseCode::Unreachable || finding.cause == CauseCode::Suspected;
 }
 
-/// Read off what is lost or doubted now and then, or off who of several answers: there are moments
-/// in which nothing shows it.
+/// Returns true if the finding is inferred from sporadic evidence, such as lost packets, suspicions
+/// or alternating responders, so some evaluations miss it.
 bool isIntermittent(const Finding& finding) {
     switch (finding.cause) {
         case CauseCode::LinkBroken:
-            // Of a pair that was measured it is known.
+            // The state of a measured link is known. Only the inferred cluster-wide finding is
+            // intermittent.
             return finding.subject == "cluster";
         case CauseCode::FalseSuspicions:
         case CauseCode::PacketLoss:
@@ -54,9 +55,9 @@ bool hasCulprit(const Finding& finding, const std::string& name) {
     return std::find(finding.nodes.begin(), culprits, name) != culprits;
 }
 
-/// For how long its end is only a lull: for whoever was wrong about others before, where one
-/// trouble follows the other, and for a doubt, which may come back with the next look. A restart
-/// that is done is done.
+/// Returns how long a finding stays as an info finding after it disappears. This applies to false
+/// suspicions, to recurring problems other than restarts, and to a suspicion that the next poll may
+/// show again.
 base::Duration dormancyPeriod(const Finding& finding, bool isRecurring) {
     return finding.cause == CauseCode::FalseSuspicions             ? 4 * kReopenWindow
            : isRecurring && finding.cause != CauseCode::Restarting ? kReopenWindow
@@ -70,7 +71,7 @@ std::vector<std::string> listCulprits(const Finding& finding) {
     return {finding.nodes.begin(), finding.nodes.begin() + static_cast<std::ptrdiff_t>(count)};
 }
 
-/// Nobody is accused of what is not so at this moment, and nothing is advised against it.
+/// Returns an info version of a finding that is no longer detected. Its advice is only to wait.
 Finding makeDormant(const Finding& finding) {
     Finding remark = finding;
     remark.severity = Severity::Info;
@@ -80,7 +81,7 @@ Finding makeDormant(const Finding& finding) {
     return remark;
 }
 
-/// It is the one that was there before.
+/// Copies the start time from the earlier instance of the same finding.
 void inheritOnset(const Finding& before, Finding& finding) {
     finding.since = before.since;
     finding.sinceIsUpperBound = before.sinceIsUpperBound;
@@ -172,7 +173,7 @@ bool FindingTracker::shouldLinger(base::Instant now, const Tracking& tracking,
 
 bool FindingTracker::isSuperseded(const Finding& finding) const {
     return std::any_of(m_findings.begin(), m_findings.end(), [&finding](const Finding& other) {
-        // Who is on one side of a split doubts the other side with good reason.
+        // A partition explains why a node suspects the other side.
         if (other.cause == CauseCode::Partition && other.severity == Severity::Critical) {
             return std::find(other.nodes.begin(), other.nodes.end(), finding.subject) !=
                    other.nodes.end();
@@ -200,7 +201,7 @@ void FindingTracker::resolve(base::Instant at, Finding finding) {
 }
 
 std::optional<Finding> FindingTracker::reopen(base::Instant now, const Key& key) {
-    // Members have answered in between: that one is over, and this is another outage of ours.
+    // Nodes have responded in between, so this is a separate outage.
     if (key.first == CauseCode::ConnectionLost) {
         return std::nullopt;
     }
@@ -269,7 +270,7 @@ FindingBuilder& FindingBuilder::node(std::string_view name) {
 }
 
 FindingBuilder& FindingBuilder::nodes(const std::vector<std::string>& names) {
-    // Of a large cluster they come in order, and none twice.
+    // Fast path for large clusters, whose names arrive sorted and unique.
     const auto notBefore = [](const std::string& a, const std::string& b) { return a >= b; };
     if (m_finding.nodes.empty() &&
         std::adjacent_find(names.begin(), names.end(), notBefore) == names.end()) {

@@ -12,39 +12,41 @@
 
 namespace swimscope::diagnosis {
 
-/// Remembers since when each finding lasts, puts those of a moment in order, and keeps those that
-/// are over. One that is back within half a minute has never been away; what shows only now and
-/// then, as lost packets do, stands until it was not seen for so long. Where one trouble follows
-/// the other, the last doubt stays for a while as a remark: a lull is no health.
+/// Tracks findings across evaluations: it preserves their start times, sorts them and keeps the
+/// resolved ones. A finding that recurs within 30 seconds is reopened. An intermittent one, such as
+/// packet loss, stays active until it has not been seen for that long. When problems follow each
+/// other, the last one remains briefly as an info finding, so that a pause is not reported as
+/// healthy.
 class FindingTracker {
 public:
-    /// Takes the place of the findings before. Of two with one kind and subject the first counts. A
-    /// finding that was there before keeps its `since`; a new one whose `since` is not set begins
-    /// now.
+    /// Replaces the active findings. If two have the same cause and subject, the first wins. An
+    /// existing finding keeps its `since`, and a new one without `since` starts at `now`.
     void update(base::Instant now, std::vector<Finding> findings);
-    /// The gravest first, causes before what nothing explains, then the oldest.
+    /// Returns the active findings, sorted by severity, then explained before unexplained, then
+    /// oldest first.
     const std::vector<Finding>& findings() const { return m_findings; }
-    /// Those that are over, the last one first.
+    /// Returns the resolved findings, most recent first.
     const std::vector<Finding>& resolved() const { return m_resolved; }
-    /// Beginnings and ends since the last call.
+    /// Returns a change for each finding that began or was resolved since the last call.
     std::vector<Change> takeChanges() { return std::exchange(m_changes, {}); }
 
 private:
     using Key = std::pair<CauseCode, std::string>;
 
     struct Tracking {
-        /// When it was last found.
+        /// When the finding was last detected.
         base::Instant lastSeen{};
-        /// As it was last found, while only a remark is left of it.
+        /// The finding as last detected. Set while it is shown only as an info finding.
         std::optional<Finding> dormant;
     };
 
-    /// It was not seen this time, and is no less so.
+    /// Returns true if a finding should stay active although this evaluation did not detect it.
     bool shouldLinger(base::Instant now, const Tracking& tracking, const Finding& finding) const;
-    /// Its culprit has another cause by now, or who was said to live is in trouble.
+    /// Returns true if another active finding now blames the culprit or an affected node of
+    /// `finding`.
     bool isSuperseded(const Finding& finding) const;
     void resolve(base::Instant at, Finding finding);
-    /// One that was over a moment ago, which is not past any more.
+    /// Removes and returns the finding with `key` if it was resolved within kReopenWindow.
     std::optional<Finding> reopen(base::Instant now, const Key& key);
 
     std::vector<Finding> m_findings;
@@ -53,38 +55,40 @@ private:
     std::vector<Change> m_changes;
 };
 
-/// A finding put together step by step; keeps to the limit of evidence. It names everybody whom it
-/// explains, of whom the ledger keeps as many as anybody reads.
+/// Builds a Finding and enforces the limit on evidence lines. The node list is not limited here,
+/// because the solver needs all of it. FindingTracker truncates it.
 class FindingBuilder {
 public:
     FindingBuilder(CauseCode cause, Severity severity, std::string_view subject);
-    /// More of one that was built.
+    /// Continues building an existing finding.
     explicit FindingBuilder(Finding finding);
 
     FindingBuilder& text(base::Phrase text);
     FindingBuilder& evidence(base::Phrase line);
     FindingBuilder& advice(base::Phrase advice);
-    /// Who is to blame; before node().
+    /// Adds a node that causes the problem. Call it before node().
     FindingBuilder& culprit(std::string_view name);
     FindingBuilder& node(std::string_view name);
     FindingBuilder& nodes(const std::vector<std::string>& names);
     FindingBuilder& since(base::Instant since, bool sinceIsUpperBound = false);
-    /// The earliest of several beginnings.
+    /// Sets the start time unless an earlier one is already set.
     FindingBuilder& sinceEarliest(base::Instant since);
-    /// The advice removes a member from the cluster: its absence is proven.
+    /// Marks the advice as removing a node. Use it only if the node is proven to be gone.
     FindingBuilder& markAsRemoval();
     Finding build();
 
 private:
     Finding m_finding;
     std::size_t m_lines = 0;
-    /// It was built before and has no room for more lines.
+    /// True if the finding passed to the constructor already had the maximum number of evidence
+    /// lines.
     bool m_evidenceFull = false;
-    /// The nodes, once there are many.
+    /// Detects duplicate nodes once the list is long.
     std::unordered_set<std::string> m_nodeSet;
 };
 
-/// Streams pass, and no ping reaches it: one finding, whoever pinged it.
+/// Starts the finding for a node that responds over TCP but not UDP. Shared by several rules, so
+/// they yield one finding.
 FindingBuilder makeUdpBlockedFinding(std::string_view name);
 
 }  // namespace swimscope::diagnosis

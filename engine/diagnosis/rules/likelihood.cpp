@@ -14,14 +14,14 @@ using enum SymptomKind;
 
 struct LearnedCounts {
     std::string_view causeName;
-    /// In how many of kTrainingRuns incidents.
+    /// For each symptom, the number of the kTrainingRuns incidents that showed it.
     std::array<std::uint32_t, kSymptomKindCount> occurrences;
 };
 const std::initializer_list<LearnedCounts> kLearned = {
 #include "engine/diagnosis/learnt_likelihood.inc"
 };
 
-/// So many incidents of the lessons may be chance.
+/// A symptom seen in at most this many training runs is treated as noise.
 constexpr std::uint32_t kNoiseThreshold = 2;
 
 struct Entry {
@@ -36,9 +36,9 @@ struct Prior {
     std::initializer_list<SymptomKind> symptoms;
 };
 
-/// What no simulation tells: how common causes are, and what they bring in real clusters or cannot
-/// be made to bring in simulated ones. What a simulation shows beyond this is brought as well.
-/// Causes without any symptom are proven by evidence of their own.
+/// Hand-written priors: the cost of each cause and the symptoms that it produces in real clusters,
+/// which simulation may not reproduce. Learned symptoms are added to these. Causes without symptoms
+/// are proven by their own evidence.
 const Prior kPriors[] = {
     {CauseCode::Dead,
      1.0,
@@ -150,11 +150,13 @@ std::optional<double> likelihood(CauseCode cause, SymptomKind symptom) {
 }
 
 double symptomCost(CauseCode cause, SymptomKind symptom) {
-    // What it brings in every other incident is no surprise: the counts are not that exact.
+    // A symptom seen in at least half of the incidents costs nothing, because the counts are not
+    // precise.
     constexpr double kCommonShare = 0.5;
-    // What never showed may still show in the next one.
+    // A symptom that was never observed still gets a nonzero probability.
     constexpr double kMinShare = 1.0 / (kTrainingRuns + 1);
-    // At most what lies between two rarities: it decides between causes that are equally common.
+    // Keeps the cost within the gap between two prior costs, so it only decides between equally
+    // common causes.
     constexpr double kWeight = 0.03;
     const double share = std::max(likelihood(cause, symptom).value_or(1), kMinShare);
     return share >= kCommonShare ? 0 : kWeight * std::log(kCommonShare / share);

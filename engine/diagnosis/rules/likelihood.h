@@ -8,22 +8,22 @@
 
 namespace swimscope::diagnosis {
 
-/// Simulated incidents of each cause from which the likelihoods are learnt.
+/// Number of simulated incidents per cause from which the likelihoods are learned.
 inline constexpr std::uint32_t kTrainingRuns = 50;
 
-/// In which share of its simulated incidents a cause brought a symptom; nothing for a cause that
-/// cannot be simulated.
+/// Returns the fraction of simulated incidents of `cause` that showed `symptom`, or nullopt if the
+/// cause cannot be simulated.
 std::optional<double> likelihood(CauseCode cause, SymptomKind symptom);
 
-/// Whether a cause can bring a symptom to the members that it names.
+/// Returns true if `cause` can produce `symptom` on the nodes that it affects.
 bool canExplain(CauseCode cause, SymptomKind symptom);
 
-/// What it costs to explain a symptom by a cause, beside the cause's own rarity: nothing where it
-/// always brings it, and the more the more seldom it does.
+/// Returns the cost of explaining `symptom` by `cause`, in addition to priorCost(). It is zero for
+/// a typical symptom and grows as the symptom gets rarer.
 double symptomCost(CauseCode cause, SymptomKind symptom);
 
-/// What a cause costs when causes compete to explain the same: the rarer, the more. It ranks causes
-/// and never excludes one.
+/// Returns the cost of choosing `cause` over competing explanations. Rarer causes cost more. The
+/// cost ranks causes and never excludes one.
 double priorCost(CauseCode cause);
 
 }  // namespace swimscope::diagnosis

@@ -11,7 +11,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// One lost answer is none; two in a row are, where somebody looks again.
+/// With periodic polling, a node counts as unreachable only after two consecutive failures.
 constexpr std::uint32_t kMinFailures = 2;
 constexpr base::Duration kMinFailureTime = std::chrono::seconds(5);
 
@@ -52,7 +52,7 @@ private:
         if (tally.listed() == 0) {
             return checkReaped(status);
         }
-        // A doubt about somebody who answers speaks of the one who has it as well.
+        // If a responding node is suspected, the symptom also implicates the suspecter.
         const std::string by = m_snapshot.isResponding(m_member)
                                    ? m_context.suspicions.firstSuspecter(m_snapshot, m_member)
                                    : std::string();
@@ -81,7 +81,8 @@ private:
         }
     }
 
-    /// Our own nodes come and go, and what they have not learnt yet is nobody's trouble.
+    /// Returns true if only Swimscope nodes do not report the member alive. They join and leave
+    /// often, so their views may be incomplete.
     bool onlySwimscopeDisagrees(const Tally& tally) const {
         const std::size_t dissenters = tally.all() - tally.alive;
         if (m_swimscopeObservers == 0 || dissenters > m_swimscopeObservers || tally.alive == 0) {
@@ -98,12 +99,13 @@ private:
                std::all_of(sides.absent.begin(), sides.absent.end(), isSwimscopeNode);
     }
 
-    /// Its own table came after they had called it left for longer than news travels.
+    /// Adds a symptom if the node still responds after peers have listed it as left for longer than
+    /// gossip takes to spread.
     void checkLeftButResponding(const MemberStatus& status, const ObserversByState& sides) {
         if (sides.left.empty() || !sides.dead.empty() || !m_snapshot.isResponding(m_member)) {
             return;
         }
-        // Whose table is from before it came back has not been asked about it.
+        // Ignore member lists that were fetched before the node returned.
         const auto selfIndex = m_snapshot.findResponder(status.name());
         base::Instant back = selfIndex ? m_snapshot.since(m_member, *selfIndex) : base::Instant{};
         if (!status.history()->absences.empty()) {
@@ -127,7 +129,7 @@ private:
     }
 
     void checkReaped(const MemberStatus& status) {
-        // One look cannot tell it from somebody who has just come.
+        // A single poll cannot distinguish this from a node that has just joined.
         const base::Instant due =
             status.history()->disputedSince.value_or(m_snapshot.now()) + m_snapshot.gossipTime();
         if (status.history()->disputedSince && m_snapshot.isOneShot() && m_snapshot.now() < due) {
@@ -147,7 +149,7 @@ private:
             status.since());
     }
 
-    /// Somebody suspects it by gossip's words, and no table shows it yet.
+    /// Adds a symptom for a suspicion that is gossiped but not yet in any member list.
     void checkGossip(const MemberStatus& status) {
         if (!m_context.suspicions.isStillGossiped(m_snapshot, status.name())) {
             return;
@@ -171,7 +173,7 @@ private:
             !sides.left.empty()) {
             return;
         }
-        // Who looks once does not wait for table exchanges, only for gossip.
+        // A one-shot poll waits only for gossip to spread, not for push/pull repair.
         const base::Duration timeout =
             m_snapshot.isOneShot() ? m_snapshot.gossipTime() : m_snapshot.repairTime();
         std::vector<std::size_t> without;
@@ -180,7 +182,8 @@ private:
                 without.push_back(responder);
             }
         }
-        // Whom we call dead is missed, whoever has just begun to list it.
+        // A node with a dead verdict counts as missing even if an observer has just started to list
+        // it.
         if (without.empty() && status.verdict() == Verdict::Dead && sides.dead.empty()) {
             without = sides.absent;
         }
@@ -200,7 +203,7 @@ private:
         if (!reach || status.verdict() == Verdict::Left) {
             return;
         }
-        // What failed before it came back says nothing of now.
+        // Ignore failures from before the node returned.
         if (reach->isFailing() &&
             (m_snapshot.isOneShot() || reach->lastFailureAt >= status.since())) {
             const bool isConfirmed = m_snapshot.isOneShot() ||
@@ -246,12 +249,12 @@ private:
         }
     }
 
-    /// Since when somebody has held each member dead, or suspect.
+    /// The earliest times at which any observer reported a member as dead and as suspect.
     struct SuspicionOnset {
         base::Instant dead = base::Instant::max();
         base::Instant suspect = base::Instant::max();
     };
-    /// Read for all at once and table by table: that is how they lie in memory.
+    /// Computes the onsets of all members on first use, view by view for cache locality.
     const std::vector<SuspicionOnset>& onsets() {
         if (!m_onsets.empty()) {
             return m_onsets;
@@ -299,7 +302,7 @@ private:
     const RuleContext& m_context;
     const ClusterSnapshot& m_snapshot;
     std::size_t m_member = 0;
-    /// Observers that are nodes of ours.
+    /// Number of responding observers that are Swimscope nodes.
     std::size_t m_swimscopeObservers = 0;
     std::vector<SuspicionOnset> m_onsets;
     std::vector<Symptom> m_symptoms;

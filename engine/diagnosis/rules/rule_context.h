@@ -12,22 +12,22 @@
 
 namespace swimscope::diagnosis {
 
-/// All that causes look at; borrowed for one conclusion.
+/// The input of the diagnosis rules. The references are valid for one evaluation.
 struct RuleContext {
     const ClusterSnapshot& snapshot;
     const Partitions& partitions;
     const SuspicionTracker& suspicions;
     const AddressHistory& names;
-    /// Pairs that do not reach each other, as LinkFindings tells them.
+    /// The findings for pairs of nodes that cannot reach each other, from LinkFindings.
     const std::vector<Finding>& badLinks;
-    /// Members say that they cannot ping this computer, or our own node hears none of them.
+    /// True if nodes cannot ping this host, or the local node receives no packets from them.
     bool inboundUdpBlocked;
-    /// Our own node's name; "" without one.
+    /// Name of the local node, or empty if not joined.
     const std::string& self;
     const StaleSelfEntries& staleSelfEntries;
 };
 
-/// What contradicts a healthy cluster now, in order of members. Our own nodes have no symptoms.
+/// Returns the current symptoms in member order. Swimscope nodes never have symptoms.
 std::vector<Symptom> collectSymptoms(const RuleContext& context);
 
 }  // namespace swimscope::diagnosis

@@ -18,7 +18,8 @@ public:
     SetCover(const std::vector<Symptom>& symptoms, const std::vector<Hypothesis>& hypotheses)
         : m_symptoms(symptoms), m_hypotheses(hypotheses), m_explainedBy(symptoms.size(), 0) {
         std::unordered_map<std::string_view, std::vector<std::size_t>> bySubject;
-        // Doubts, by whom they began with: who is to blame for something doubts others too.
+        // Indexes the suspicions by the node that started them, because a faulty node also suspects
+        // its peers.
         std::unordered_map<std::string_view, std::vector<std::size_t>> bySuspecter;
         for (std::size_t i = 0; i < symptoms.size(); ++i) {
             bySubject[symptoms[i].node].push_back(i);
@@ -71,7 +72,7 @@ public:
             choose(*best);
         }
         dropRedundant();
-        // Of two with one cause and subject the first is told.
+        // Add notes last, because the first of two findings with the same cause and subject wins.
         chooseProven(/*explaining=*/false);
         return m_chosen;
     }
@@ -89,7 +90,8 @@ private:
         }
     }
 
-    /// For each symptom that nothing explains yet; nothing when it explains none of them.
+    /// Returns the cost per newly explained symptom, or nullopt if the hypothesis explains nothing
+    /// new.
     std::optional<double> costPerSymptom(std::size_t hypothesis) const {
         std::size_t newlyExplained = 0;
         double cost = m_costs[hypothesis];
@@ -103,7 +105,7 @@ private:
         return newlyExplained == 0 ? std::nullopt : std::optional(cost / double(newlyExplained));
     }
 
-    /// What costs least for each symptom that nothing explains yet.
+    /// Returns the hypothesis with the lowest cost per newly explained symptom.
     std::optional<std::size_t> findCheapest() const {
         std::optional<std::size_t> best;
         double least = 0;
@@ -149,7 +151,8 @@ private:
     std::vector<std::size_t> m_chosen;
 };
 
-/// Symptoms of others than the culprits show the damage; theirs are the finding's own words.
+/// Returns the hypothesis's finding with the explained symptoms added as evidence and their nodes
+/// added as affected nodes.
 Finding withEvidence(const Hypothesis& hypothesis, const std::vector<std::size_t>& explains,
                      const std::vector<Symptom>& symptoms) {
     FindingBuilder finding(hypothesis.finding);

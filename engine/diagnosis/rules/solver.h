@@ -9,29 +9,31 @@
 
 namespace swimscope::diagnosis {
 
-/// One possible explanation of what is seen. A cause proposes it unless something excludes it.
+/// A candidate explanation of the observed symptoms, proposed by a rule.
 struct Hypothesis {
-    /// What would be told.
+    /// The finding to report if the hypothesis is chosen.
     Finding finding;
-    /// It explains the symptoms of these members that its cause can bring, a broken link when it
-    /// names either end, and the doubts that began with its culprits.
+    /// The members whose symptoms the hypothesis explains, as far as its cause can produce them. It
+    /// also explains broken links with either end in this list, and suspicions started by its
+    /// culprits.
     std::vector<std::string> members;
-    /// The evidence leaves no doubt: it is told whatever else is.
+    /// True if the evidence is conclusive, so the finding is always reported.
     bool proven = false;
-    /// How much speaks against it beside its cause's own rarity; 0 is nothing. Ranks, and never
-    /// excludes.
+    /// Extra cost on top of the cause's priorCost(). It lowers the rank but never excludes the
+    /// hypothesis.
     double penalty = 0;
 };
 
-/// Collects what the causes propose.
+/// Collects the hypotheses that the rules propose.
 class Hypotheses {
 public:
-    /// It is so; explains the symptoms of the members that it names.
+    /// Adds a proven finding that explains the symptoms of its nodes.
     void prove(Finding finding);
     void prove(Finding finding, std::vector<std::string> members);
-    /// It is so and explains nothing. Told unless an explanation has its cause and subject.
+    /// Adds a proven finding that explains no symptoms. It is reported unless a chosen explanation
+    /// has the same cause and subject.
     void note(Finding finding);
-    /// It may be so.
+    /// Adds a candidate that is reported only if the solver chooses it.
     void propose(Finding finding, double penalty = 0);
     void propose(Finding finding, std::vector<std::string> members, double penalty = 0);
 
@@ -42,16 +44,16 @@ private:
 };
 
 struct Solution {
-    /// What explains the symptoms, with the symptoms as evidence behind its own.
+    /// The chosen findings, with the symptoms that they explain appended to their evidence.
     std::vector<Finding> findings;
-    /// What nothing explains.
+    /// The symptoms that no finding explains.
     std::vector<Symptom> unexplained;
 };
 
-/// The fewest, likeliest causes that explain all symptoms: what is proven first, then always the
-/// one that explains most for its cost, and at last without those that the others made needless.
-/// Deterministic; costs symptoms times hypotheses at most. (Parsimonious covering, Peng and Reggia
-/// 1990.)
+/// Selects a small set of likely causes that explains the symptoms (parsimonious covering, Peng and
+/// Reggia 1990). It takes the proven hypotheses, greedily adds those with the lowest cost per
+/// symptom, and then drops redundant ones. The result is deterministic, and the work is at most
+/// symptoms times hypotheses.
 Solution explain(const std::vector<Symptom>& symptoms, std::vector<Hypothesis> hypotheses);
 
 }  // namespace swimscope::diagnosis

@@ -10,30 +10,31 @@
 
 namespace swimscope::diagnosis {
 
-/// What contradicts a healthy cluster, as it is seen.
+/// An observation that is inconsistent with a healthy cluster.
 enum class SymptomKind : std::uint8_t {
-    ReportedDead,     ///< present members hold it dead, or their application calls it failed
-    ReportedSuspect,  ///< present members suspect it, or gossip says that somebody does
-    Missing,          ///< some list it and others do not, for longer than news travels
-    Reaped,           ///< nobody present lists it any more, and it did not leave
-    FetchFailed,      ///< its table could not be read
-    NoAck,            ///< pings by datagram are lost, several in a row
-    PingLoss,         ///< a share of the pings is lost
-    LinkDown,         ///< it and another member do not reach each other
-    RepeatedRefutes,  ///< it refutes doubts again and again
-    Restarted,        ///< its process began anew
-    Renamed,          ///< another name answers at its address
+    ReportedDead,     ///< Observers report the node dead, or the application reports it failed.
+    ReportedSuspect,  ///< Observers or gossip report the node suspect.
+    Missing,          ///< Some observers omit the node for longer than propagation takes.
+    Reaped,           ///< No observer lists the node any longer, and it did not leave.
+    FetchFailed,      ///< The node's member list could not be fetched.
+    NoAck,            ///< Several consecutive UDP pings were lost.
+    PingLoss,         ///< Some of the pings are lost.
+    LinkDown,         ///< The node and a peer cannot reach each other.
+    RepeatedRefutes,  ///< The node keeps refuting suspicions.
+    Restarted,        ///< The node's process restarted.
+    Renamed,          ///< A different name responds at the node's address.
 };
 inline constexpr std::size_t kSymptomKindCount = static_cast<std::size_t>(SymptomKind::Renamed) + 1;
-/// "held-dead", ...: stable, for studies.
+/// Returns the stable name of a symptom kind for simulation studies, for example "held-dead".
 const char* symptomName(SymptomKind kind);
 
 struct Symptom {
     SymptomKind kind = SymptomKind::ReportedDead;
     std::string node;
-    /// The other end of what is between two members: who began to doubt one that answers.
+    /// The second node involved, if any: the other end of a link, or the node that started the
+    /// suspicion.
     std::string other = {};
-    /// As evidence under a finding.
+    /// The line shown as evidence in a finding.
     base::Phrase text;
     base::Instant since{};
 };

@@ -8,7 +8,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// No process ends and starts again elsewhere within this.
+/// A process cannot exit and restart at another address within this time.
 constexpr base::Duration kMinRestartTime = std::chrono::seconds(1);
 
 }  // namespace
@@ -29,7 +29,7 @@ void AddressHistory::handleView(const poller::MemberView& view) {
     if (!view.observer.empty()) {
         return recordName(view, view.observer);
     }
-    // Nobody gave the table for certain, and yet somebody answered to a name.
+    // The sender of the member list is uncertain, but a named ping may still have been answered.
     for (const std::string& name : {view.nameBefore, view.nameAfter}) {
         if (!name.empty()) {
             recordName(view, name);

@@ -11,37 +11,38 @@
 
 namespace swimscope::diagnosis {
 
-/// Who has answered where. An address is only a way: a restart under a new name, two hosts at one
-/// address, a load balancer and crossed addresses all show as another name than before.
+/// Records which node names have responded at each address. A change of name indicates a restart
+/// under a new name, two hosts with one address, a load balancer or swapped addresses.
 class AddressHistory {
 public:
-    /// One name that answered at an address, until another one did.
+    /// A period in which one name responded at an address, until another name did.
     struct Period {
         std::string name;
         base::Instant from{};
         base::Instant last{};
-        /// By its own word it is at this address.
+        /// True if the node advertises this address.
         bool isAdvertised = false;
     };
     struct Entry {
         base::Endpoint address;
-        /// The oldest first; at most kMaxAddressPeriods.
+        /// Oldest first, at most kMaxAddressPeriods.
         std::vector<Period> periods;
 
         std::set<std::string> names() const;
-        /// Somebody answered again after another had: both go on answering.
+        /// Returns true if a name responded again after another one had, so both nodes are running.
         bool isAlternating() const;
     };
 
     void handleView(const poller::MemberView& view);
-    /// Places where more than one name has answered since `from`.
+    /// Returns the addresses at which more than one name has responded since `from`.
     std::vector<const Entry*> sharedAddresses(base::Instant from) const;
-    /// Names that answered at several addresses within a moment, and called each their own: a
-    /// process has one.
+    /// Returns the names that responded at several addresses almost simultaneously and advertised
+    /// each of them. A single process advertises only one address.
     std::map<std::string, std::vector<base::Endpoint>> duplicateNames(base::Instant from) const;
-    /// Several go on answering at an address in turn.
+    /// Returns true if several nodes keep responding alternately at `address`.
     bool isShared(const base::Endpoint& address) const;
-    /// Who answered last at an address; "" when nobody could be named.
+    /// Returns the name that last responded at `address`, or an empty string if none was
+    /// identified.
     const std::string& lastNameAt(const base::Endpoint& address) const;
 
 private:

@@ -12,17 +12,17 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Nobody who looks once waits longer for a second look.
+/// Longest delay that a one-shot poll waits for a recheck.
 constexpr base::Duration kMaxRecheckDelay = 10s;
 /// The LAN profile's multiplier and push/pull interval, and the WAN profile's gossip interval.
 constexpr std::uint32_t kRetransmitMult = 4;
 constexpr base::Duration kGossipInterval = 500ms;
 constexpr base::Duration kPushPullInterval = 30s;
-/// So many returns within so long are no chance.
+/// This many recoveries within kFlapWindow count as flapping.
 constexpr std::int64_t kFlapThreshold = 3;
 constexpr base::Duration kFlapWindow = 10min;
 constexpr base::Duration kRecoveryMergeWindow = 8s;
-/// Whoever did not return for so long does not flap any more.
+/// A node stops counting as flapping this long after its last recovery.
 constexpr base::Duration kFlapExpiry = 2min;
 
 std::vector<std::size_t>& listForState(poller::ReportedState state, ObserversByState& byState) {
@@ -99,7 +99,7 @@ std::int64_t ClusterSnapshot::recoveryCount(std::size_t member) const {
     for (const Absence& dispute : status.history()->disputes) {
         times.push_back(dispute.until);
     }
-    // What happened to an earlier process says nothing of this one.
+    // Ignore recoveries from before the last restart.
     const auto& absences = status.history()->absences;
     const auto ended = std::find_if(absences.rbegin(), absences.rend(),
                                     [](const Absence& absence) { return absence.refused; });
@@ -107,7 +107,7 @@ std::int64_t ClusterSnapshot::recoveryCount(std::size_t member) const {
         return ended != absences.rend() && time <= ended->until;
     });
     std::sort(times.begin(), times.end());
-    // What is close together is one return, seen by one after the other.
+    // Recoveries that are close together are one event, seen by different observers.
     std::int64_t count = 0;
     base::Instant last{};
     for (const base::Instant time : times) {
@@ -128,7 +128,7 @@ bool ClusterSnapshot::isFlapping(std::size_t member) const {
     if (!status.history()->disputes.empty()) {
         last = std::max(last, status.history()->disputes.back().until);
     }
-    // Who is gone flaps no more, and of whom nothing is known no more is told.
+    // A node that is down or in an unknown state is not reported as flapping.
     return !status.isSwimscope() && !status.history()->currentAbsence &&
            status.verdict() != Verdict::Unknown && m_now < last + kFlapExpiry &&
            recoveryCount(member) >= kFlapThreshold;

@@ -16,15 +16,16 @@ namespace swimscope::diagnosis {
 
 class MemberTracker;
 
-/// How the witnesses hold one member: their numbers, in order. The member's own word is apart.
+/// The responding observers grouped by the state that they report for one member, as sorted
+/// responder indexes. The member's own view is kept separately.
 struct ObserversByState {
     std::vector<std::size_t> alive;
     std::vector<std::size_t> suspect;
     std::vector<std::size_t> dead;
     std::vector<std::size_t> left;
-    /// Whole answers that do not list it.
+    /// Observers whose complete member list does not include the member.
     std::vector<std::size_t> absent;
-    /// The member answers us itself, and holds this about itself.
+    /// The member's entry in its own view, or null if the member is not responding.
     const poller::ViewRow* selfRow = nullptr;
 
     std::size_t listed() const { return alive.size() + suspect.size() + dead.size() + left.size(); }
@@ -32,50 +33,57 @@ struct ObserversByState {
     std::size_t liveCount() const { return alive.size() + suspect.size(); }
 };
 
-/// A moment in which causes are looked for: verdicts, present observers as witnesses, our contacts,
-/// how long news travels. One class because each cause asks for all of these, about the same rows.
+/// A read-only view of the cluster for one evaluation: verdicts, responding observers (responders),
+/// reachability and propagation times. Kept as one class because every rule needs all of these for
+/// the same rows.
 class ClusterSnapshot {
 public:
-    /// All borrowed but the rhythm.
+    /// Copies `cadence`. The other arguments must outlive the snapshot.
     ClusterSnapshot(base::Instant now, const ViewMatrix& matrix, const MemberTracker& tracker,
                     const ReachabilityTracker& reachability, const PollCadence& cadence);
 
     base::Instant now() const { return m_now; }
-    /// Nobody looks again by itself.
+    /// Returns true if polling is not periodic.
     bool isOneShot() const { return m_cadence.isOneShot(); }
-    /// Everybody was asked at least once, so that who is silent here is no accident.
+    /// Returns true if every node has been polled at least once, so a missing response is
+    /// meaningful.
     bool hasCompletedRound() const { return m_cadence.hasCompletedRound(); }
     const ViewMatrix& matrix() const { return m_matrix; }
     const ReachabilityTracker& reachability() const { return m_reachability; }
 
     std::size_t memberCount() const { return m_members.size(); }
-    /// As MemberTracker::notable(). Whoever is not among them has no contact with us, no accusers,
-    /// no table of its own and no past, and is neither left nor a node of ours that we ask.
+    /// See MemberTracker::notable(). Any other member has no reachability data, suspicions, own
+    /// view or history, has not left, and is not a polled Swimscope node.
     const std::vector<std::size_t>& notable() const { return m_notable; }
     const MemberTraits& traits(std::size_t member) const { return m_traits[member]; }
     const MemberIndex& memberIndex() const { return m_memberIndex; }
     std::string_view memberName(std::size_t number) const { return m_members[number].name(); }
     const MemberStatus& status(std::size_t member) const { return m_members[member]; }
     Verdict verdict(std::size_t member) const { return traits(member).verdict(); }
-    /// It has answered us in this round.
+    /// Returns true if the member has responded in the current round.
     bool isResponding(std::size_t member) const;
-    /// How often others lost it of late and found it again, though it went on answering us.
+    /// Returns how often peers recently lost the member and found it again while it kept responding
+    /// to polls.
     std::int64_t recoveryCount(std::size_t member) const;
-    /// So often that it is no chance.
+    /// Returns true if the member has recently recovered too often for chance.
     bool isFlapping(std::size_t member) const;
-    /// Somebody loses datagrams; doubts and refutations everywhere follow from that.
+    /// Returns true if any node has packet loss, which can explain suspicions and refutations
+    /// throughout the cluster.
     bool hasAnyPacketLoss() const { return m_hasAnyPacketLoss; }
 
-    /// It answers with another of our keys than most do: it may be unable to read the others.
+    /// Returns true if the node encrypts with a different key than most nodes, so it may be unable
+    /// to decrypt their messages.
     bool usesMinorityKey(std::string_view name) const;
 
     std::size_t responderCount() const { return m_responders.size(); }
     const std::string& responderName(std::size_t responder) const;
     const poller::MemberView& view(std::size_t responder) const;
-    /// The witness of that name.
+    /// Returns the responder index for `name`, or nullopt if that node is not a responding
+    /// observer.
     std::optional<std::size_t> findResponder(std::string_view name) const;
     const poller::ViewRow* row(std::size_t member, std::size_t responder) const;
-    /// Nothing when it does not list the member.
+    /// Returns the state that `responder` reports for `member`, or nullopt if it does not list the
+    /// member.
     std::optional<poller::ReportedState> reportedState(std::size_t member,
                                                        std::size_t responder) const {
         return columnReader(responder).state(member);
@@ -87,25 +95,26 @@ public:
     ObserversByState observersByState(std::size_t member) const;
     std::vector<std::string> responderNames(const std::vector<std::size_t>& responderCount) const;
 
-    /// Gossip needs no longer to reach everybody: memberlist's retransmissions (protocol.md 5.5) at
-    /// the slowest gossip interval of its profiles.
+    /// Returns the maximum time for gossip to reach all nodes: memberlist's retransmit limit
+    /// (protocol.md 5.5) times the slowest default gossip interval.
     base::Duration gossipTime() const { return m_gossipTime; }
-    /// What gossip missed is repaired by table exchanges in about this time.
+    /// Returns the approximate time for push/pull to repair what gossip has missed.
     base::Duration repairTime() const { return m_repairTime; }
-    /// Whoever is doubted hears of it and refutes within this.
+    /// Time within which a suspected node receives the suspicion and refutes it.
     static constexpr base::Duration kRefuteTime = std::chrono::seconds(8);
     static base::Duration gossipTimeFor(std::size_t clusterSize);
     static base::Duration repairTimeFor(std::size_t clusterSize);
 
-    /// The contradiction between a witness and the others about a member cannot be news on its way:
-    /// both sides were asked again `patience` after the later of the two words was first seen.
+    /// Returns true if `responder` disagrees with `peers` about `member` and propagation delay
+    /// cannot explain it. Both sides must have been polled at least `timeout` after the later of
+    /// the two states was first seen.
     bool isPersistentConflict(std::size_t member, std::size_t responder,
                               const std::vector<std::size_t>& peers, base::Duration timeout) const;
 
-    /// Something that differs now is judged when its observers are asked again after `due`. What
-    /// takes longer than gossip is left to those who watch anyway.
+    /// Requests another poll after `due` to decide a current disagreement. Use it only for delays
+    /// on the scale of gossip. Longer ones are left to periodic polling.
     void requestRecheck(base::Instant due) const;
-    /// The last of these moments; nothing when nothing waits.
+    /// Returns the latest time passed to requestRecheck(), or nullopt if there was no request.
     std::optional<base::Instant> recheckAt() const { return m_recheckAt; }
 
 private:
@@ -117,16 +126,16 @@ private:
     const MemberIndex& m_memberIndex;
     const ReachabilityTracker& m_reachability;
     PollCadence m_cadence;
-    /// Columns of the table, in order.
+    /// The matrix column of each responder, in ascending order.
     std::vector<std::size_t> m_responders;
-    /// By witness: it may know more than it told.
+    /// For each responder, whether its view is partial.
     std::vector<char> m_partial;
-    /// The number of the key with which most answer; nothing when all answer in the clear.
+    /// Index of the key that most responders use. Empty if all respond in plaintext.
     std::optional<std::size_t> m_majorityKey;
     bool m_hasAnyPacketLoss = false;
     base::Duration m_gossipTime;
     base::Duration m_repairTime;
-    /// Noted by those who judge and otherwise only read.
+    /// Mutable because the rules, which have only const access, request rechecks.
     mutable std::optional<base::Instant> m_recheckAt;
 };
 

@@ -9,8 +9,8 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Of so many rows those whose place has these bits in common with another's: a sieve that lets one
-/// in sixteen through by chance.
+/// Returns the rows whose address hash, rotated by `rotation` bits, collides with that of another
+/// row. About 1 in 16 rows passes by chance.
 template <typename RowOf>
 std::vector<std::size_t> filterCollisions(std::span<const MemberTraits> members, std::size_t rows,
                                           RowOf rowOf, int rotation) {

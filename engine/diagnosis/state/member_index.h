@@ -9,24 +9,26 @@
 
 namespace swimscope::diagnosis {
 
-/// What takes a look at every member, for causes that compare them. It holds for as long as their
-/// traits do, so that a large cluster in which nothing changes is not gone through again. Lists are
-/// of rows, in order.
+/// Precomputed results of a scan over all members, for rules that compare members. It stays valid
+/// until their traits change, so an idle cluster is not rescanned. All lists hold row indexes in
+/// ascending order.
 struct MemberIndex {
     explicit MemberIndex(std::span<const MemberTraits> members);
 
     VerdictCounts counts;
-    /// Who may stand at one place with another: all that do, and a few more.
+    /// Members that may share an address with another member. Includes a few false positives.
     std::vector<std::size_t> addressCollisions;
-    /// Present ones who may be taken for another: by a name that is not plain, or by a node ID.
+    /// Live peers that could be confused with another, because they have a node ID or a name that
+    /// is not normalized.
     std::vector<std::size_t> ambiguousIdentities;
-    /// Who is not MemberTraits::isDialable(); and how many of the others are at loopback addresses.
+    /// Members for which MemberTraits::isDialable() is false, and the number of remaining members
+    /// with a loopback address.
     std::vector<std::size_t> undialableOrAbsent;
     std::size_t loopbackCount = 0;
-    /// Of those with a record, nodes of ours aside: for each kind of versions the first one that is
-    /// alive, or else the last one.
+    /// One member for each distinct set of versions: the first alive one, or else the last one.
+    /// Omits Swimscope nodes and members without a record.
     std::vector<std::size_t> versionSamples;
-    /// Of those who name a product.
+    /// True if all members that identify a product run the same one.
     bool hasSingleProduct = true;
     bool hasNewMembers = false;
 };

@@ -15,13 +15,13 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Who left, or was dead, and is remembered by nobody is shown for so long.
+/// A left or dead member stays visible for this long after all observers have reaped it.
 constexpr base::Duration kLeftRetention = 60s;
-/// Until it is known that a link fails.
+/// Time that it takes to detect a link failure.
 constexpr base::Duration kLinkFailureDelay = 3s;
-/// Where fewer than one in so many are restless, they are found one by one.
+/// If at most one in this many rows needs evaluation, only those rows are visited.
 constexpr std::size_t kIncrementalRatio = 16;
-/// So many who come at once are one change.
+/// At least this many simultaneous joins are reported as one change.
 constexpr std::size_t kJoinBatchSize = 16;
 
 template <typename T>
@@ -36,7 +36,7 @@ std::string formatTagValue(const std::string& value) {
     return value.empty() ? "\"\"" : base::truncateText(value, 80);
 }
 
-/// "version 1.2 to 1.3, role gone": what changed, from what to what.
+/// Formats the added, changed and removed tags with their old and new values.
 Phrase formatTagChanges(base::BytesView before, base::BytesView now) {
     const apps::Tags old = apps::readTags(before);
     const apps::Tags added = apps::readTags(now);
@@ -61,7 +61,8 @@ Phrase formatTagChanges(base::BytesView before, base::BytesView now) {
     return formatList(std::move(parts));
 }
 
-/// Others may still hold a later record of an earlier node of ours.
+/// Returns the newest record of a member. For the local node it prefers the local entry, because
+/// peers may still have a higher incarnation from an earlier local node.
 const poller::ViewRow* selectRecord(const MemberTracker::Inputs& inputs, std::size_t row) {
     const std::string_view name = inputs.matrix.members()[row];
     const bool isLocal = !name.empty() && name == inputs.self;
@@ -183,7 +184,7 @@ std::vector<std::size_t> MemberTracker::rowsWithExtraData(const Inputs& inputs) 
     return rows;
 }
 
-/// Makes our rows those of the table, in their order. Those that are new have no memory yet.
+/// Aligns the tracked rows with the rows of the matrix. New rows have no tracking state yet.
 void MemberTracker::syncRows(const MemberNames& names) {
     const auto isSame = [&](std::size_t oldRow, std::size_t row) {
         return m_members[oldRow].identity() == names.source(row) ||
@@ -233,7 +234,7 @@ void MemberTracker::setStatus(std::size_t row, MemberStatus status) {
 }
 
 base::Ref<NodeEvaluation> MemberTracker::intern(NodeEvaluation evaluation) {
-    // In these the members of a quiet cluster differ.
+    // In a healthy cluster, members differ only in these fields.
     const std::size_t hash =
         evaluation.incarnation + std::hash<std::string>()(evaluation.role->role);
     base::Ref<NodeEvaluation>& last = m_evaluationCache[hash % m_evaluationCache.size()];
@@ -273,7 +274,7 @@ void MemberTracker::evaluate(const Inputs& inputs, std::size_t row) {
     TrackingState& tracking = update.tracking;
     const bool unknown = m_members[row].verdict() == Verdict::Unknown;
     tracking.lastKnown = unknown ? update.lastKnown : nullptr;
-    // About whom there was nothing to remember a second look finds what the first one did.
+    // For a new member, a second evaluation would give the same result as the first.
     tracking.stable = (same || isNew) && isStable(inputs, row, m_members[row]);
     if (!tracking.stable) {
         m_unstableRows.push_back(row);
@@ -316,7 +317,7 @@ bool MemberTracker::reuseEvaluation(const Inputs& inputs, std::size_t row,
     return true;
 }
 
-/// Notes whose row nobody needs any more.
+/// Marks the member as expired if its row is no longer needed.
 void MemberTracker::checkExpiry(const Inputs& inputs, RowUpdate& update) {
     const NodeEvaluation& now = update.evaluation;
     const bool unlisted = inputs.matrix.responderCount() > 0 &&
@@ -336,8 +337,8 @@ void MemberTracker::checkExpiry(const Inputs& inputs, RowUpdate& update) {
     }
 }
 
-/// Serf keeps who failed for a day: whoever is in no agent's list before that was removed by a
-/// person, or all others have begun anew without it.
+/// Returns true if a failed member has disappeared from all Serf lists. Serf keeps failed nodes for
+/// a day, so an earlier removal means that an operator pruned the node or all agents restarted.
 bool MemberTracker::isReapedBySerf(const Inputs& inputs, bool unlisted, RowUpdate& update) {
     TrackingState& tracking = update.tracking;
     tracking.failedForSerf = tracking.failedForSerf || update.evaluation.serfStatus == "failed";
@@ -424,7 +425,7 @@ std::vector<Change> MemberTracker::takeChanges() {
     return all;
 }
 
-/// It came so lately that not everybody needs to have heard of it.
+/// Returns true if the member joined so recently that some peers may not list it yet.
 bool MemberTracker::isRecentJoin(const Inputs& inputs, const MemberStatus* before) const {
     if (!before) {
         return m_hasBaseline;
@@ -459,7 +460,7 @@ StateVotes MemberTracker::collectVotes(const Inputs& inputs, RowUpdate& update) 
         votes.serfLeft = counts->second.left;
     }
     if (update.lastKnown) {
-        // What the first of a round said is no verdict before.
+        // A verdict from an incomplete first round is not a reliable previous verdict.
         if (inputs.isPolling && inputs.hasCompletedRound) {
             votes.previous = update.lastKnown->verdict();
         }
@@ -468,7 +469,7 @@ StateVotes MemberTracker::collectVotes(const Inputs& inputs, RowUpdate& update) 
                         (!newest || newest->incarnation <= update.lastKnown->incarnation);
     }
     if (!name.empty() && name == inputs.self) {
-        // An earlier node of ours may have said goodbye under this name, and this one runs.
+        // An earlier local node may have left under this name, but the current one is running.
         votes.hasLeft = false;
         votes.reportsSelfAsLeft = false;
     }
@@ -504,7 +505,7 @@ void MemberTracker::computeEvaluation(const Inputs& inputs, RowUpdate& update) {
             now.role.modify([&product](apps::MemberRole& role) { role.product = product; });
         }
     }
-    // In the first round the others are heard before it was asked itself.
+    // During the first round, defer the verdict until the member itself has been polled.
     const bool early =
         inputs.isPolling && !inputs.hasCompletedRound && !votes.responds && !update.reach;
     now.nodeVerdict = early ? NodeVerdict() : diagnosis::computeVerdict(votes);
@@ -565,7 +566,7 @@ void MemberTracker::updateAbsence(const Inputs& inputs, const RowUpdate& update,
         history.currentAbsence.reset();
         return;
     }
-    // It said goodbye and is there anew: it outlives its own goodbye by a higher incarnation only.
+    // The member left and rejoined. Only a higher incarnation overrides a leave.
     if (before && before->verdict() == Verdict::Left && now.verdict() == Verdict::Alive &&
         now.incarnation > before->incarnation()) {
         appendBounded(history.absences,
@@ -573,7 +574,8 @@ void MemberTracker::updateAbsence(const Inputs& inputs, const RowUpdate& update,
                       kMaxAbsences);
         return;
     }
-    // Who says that it is somewhere else is asked in vain there, and has not gone.
+    // Polls are expected to fail for a member that advertises another address than the one where it
+    // responded, so it is not absent.
     const bool silent =
         reach && reach->lastResponse() && reach->isSilent() && !reach->unadvertisedAddress;
     const bool isUnknown = now.verdict() == Verdict::Unknown;
@@ -609,7 +611,8 @@ void MemberTracker::updateAbsence(const Inputs& inputs, const RowUpdate& update,
     }
 }
 
-/// A node of ours, or of a colleague, comes and goes, each time from another place.
+/// Sets the time before which link failures are ignored. Swimscope nodes rejoin often, each time
+/// from a different address.
 void MemberTracker::updateLinkValidity(RowUpdate& update) {
     const Reachability* reach = update.reach;
     NodeEvaluation& now = update.evaluation;
@@ -624,7 +627,7 @@ void MemberTracker::updateLinkValidity(RowUpdate& update) {
 void MemberTracker::updateDispute(const Inputs& inputs, const Tally& tally, const RowUpdate& update,
                                   MemberHistory& history) const {
     const NodeEvaluation& now = update.evaluation;
-    // Whoever has just come, or come back, is news that others have to hear first.
+    // Peers need time to learn about a member that has just joined or returned.
     const base::Duration propagationTime =
         ClusterSnapshot::repairTimeFor(inputs.matrix.members().size());
     const bool isNew =
@@ -662,7 +665,8 @@ void MemberTracker::updateIdentity(const poller::ViewRow* newest, RowUpdate& upd
         }
         return;
     }
-    // What a ring said of it is told anew each time, and a name that was ours may be another's.
+    // Decode the role again if ring data was merged into it, or if the name belonged to a Swimscope
+    // node and may have been reused.
     if (before && before->identity() == update.identity && before->ring()->empty() &&
         !before->isSwimscope()) {
         now.role = before->role();

@@ -21,26 +21,26 @@
 
 namespace swimscope::diagnosis {
 
-/// What the state that a member keeps for its application tells of that member.
+/// Information about a member that is derived from its application state.
 struct AppStateInfo {
-    /// "Alertmanager" or "Grafana", whose metadata says nothing.
+    /// "Alertmanager" or "Grafana". These products cannot be identified from node metadata.
     std::string product;
     std::vector<apps::UndecodedPart> undecoded;
 };
-/// By observer, where there are any.
+/// Application state information by observer name. Observers without any are omitted.
 using AppStateMap = std::map<std::string, AppStateInfo, std::less<>>;
 
-/// What every member is and was: makes the verdicts of a moment, and tells what became of whom.
-/// Whoever was ever seen has a row until it has left and is listed nowhere. It is
-/// one class because each verdict rests on all that was known of the same row before.
+/// Computes the verdict for every member and reports the changes. A member keeps its row until it
+/// has left and no observer lists it. Kept as one class because each verdict depends on the history
+/// of the same row.
 class MemberTracker {
 public:
-    /// What parts the observers.
+    /// How the observers are divided.
     enum class Topology : std::uint8_t { Connected, Partitioned, SeparateClusters };
-    /// All of one moment.
+    /// The inputs of one evaluation.
     struct Inputs {
         base::Instant now;
-        /// An answer of before this counts no longer.
+        /// Responses older than this are stale.
         base::Instant freshnessCutoff;
         const ViewMatrix& matrix;
         const ReachabilityTracker& reachability;
@@ -49,46 +49,48 @@ public:
         bool serfKnown = false;
         const RingMembership& rings;
         const AppStateMap& states;
-        /// Somebody goes on asking, and has asked everybody once: from then on whoever is new has
-        /// come.
+        /// Whether polling is periodic, and whether every node has been polled once. After the
+        /// first round, an unknown node counts as newly joined.
         bool isPolling = false;
         bool hasCompletedRound = false;
-        /// Our own node; "" when we have not joined.
+        /// Name of the local node, or empty if not joined.
         const std::string& self;
         const StaleSelfEntries& staleSelfEntries;
-        /// Observers are in groups: what they deny of each other is settled.
+        /// In a partition, disagreement between observers counts as a dispute without delay.
         Topology topology = Topology::Connected;
     };
 
     MemberTracker() = default;
-    /// Of members that somebody else has judged, one for each row of a table: all are notable.
+    /// Wraps statuses that were evaluated elsewhere, one per matrix row. All rows count as notable.
     explicit MemberTracker(MemberStatuses evaluated);
 
-    /// One status for each row of the table, in its order.
+    /// Updates the members and returns one status per matrix row, in row order.
     const MemberStatuses& evaluate(const Inputs& inputs);
     const MemberStatuses& members() const { return m_members; }
-    /// Rows, in order, of whom anything is known but their record and that all who can tell hold
-    /// them alive: hardly anybody of a large cluster whose members were not asked themselves.
+    /// Returns the sorted rows for which more is known than a unanimous alive state. In a large
+    /// cluster whose nodes are not polled individually, there are very few.
     const std::vector<std::size_t>& notable() const { return m_notable; }
-    /// Of each row.
+    /// Returns the traits of the members, indexed by row.
     const std::vector<MemberTraits>& traits() const { return m_traits; }
     const MemberIndex& memberIndex() const { return *m_memberIndex; }
-    /// Who was there, when that was one member; "" otherwise.
+    /// Returns the name of the only member at `address`, or an empty string if there is none or
+    /// several.
     std::string findSoleMemberAt(const base::Endpoint& address) const;
-    /// What happened in the last judge().
+    /// Returns and clears the changes that evaluate() has detected.
     std::vector<Change> takeChanges();
-    /// Rows that nobody needs any more.
+    /// Returns and clears the names of the members whose rows can be removed.
     std::vector<std::string> takeExpired() { return std::exchange(m_expired, {}); }
-    /// Its row is gone.
+    /// Discards the history of a member whose matrix row was removed.
     void remove(const std::string& member);
 
     /// See Analyzer::acknowledge().
     bool acknowledge(std::string_view member, bool acknowledged);
-    /// One that was known at an earlier start; `since` may lie before the clock of this run began.
+    /// Adds a member saved by an earlier run. Its `since` may precede the start of this run's
+    /// clock.
     void restore(MemberStatus status);
 
 private:
-    /// What the verdicts about calm members depend on beside the tables.
+    /// The inputs, other than the member views, on which the verdicts of stable members depend.
     struct Mode {
         std::string self;
         bool isPolling = false;
@@ -98,63 +100,66 @@ private:
 
         bool operator==(const Mode&) const = default;
     };
-    /// What is kept of a member beside its status, and is shown to nobody.
+    /// Internal per-member state that is not published.
     struct TrackingState {
-        /// While its verdict is unknown: the last assessment in which it was known.
+        /// The last evaluation with a known verdict. Set only while the verdict is unknown.
         base::Ref<NodeEvaluation> lastKnown;
-        /// Its status counts no more: if it keeps its row, it begins anew.
+        /// True if the status was discarded. If the row remains, the member is treated as new.
         bool removed = false;
-        /// Since when its witnesses contradict each other.
+        /// When the observers began to disagree about the member.
         std::optional<base::Instant> contradictedSince;
-        /// Serf's lists had it as failed; and since when none has it any more.
+        /// Whether Serf has listed the member as failed, and since when no agent lists it.
         bool failedForSerf = false;
         std::optional<base::Instant> serfReapedSince;
-        /// Some of them held it dead or left, and do not merely miss it.
+        /// True if some observers reported the member dead or left, rather than just not listing
+        /// it.
         bool reportedGone = false;
         bool acknowledged = false;
-        /// Of the last look, in the last frame: as isStable().
+        /// Result of isStable() at the last evaluation.
         bool stable = false;
-        /// Since when its verdict is known without a gap: a change is seen as it happens from then
-        /// on.
+        /// Since when the verdict has been known without a gap. Later changes have an exact start
+        /// time.
         std::optional<base::Instant> observedSince;
 
         bool operator==(const TrackingState&) const = default;
     };
-    /// A member that a look has just found calm, and its memory before: nothing if it is new.
+    /// A member that was just evaluated as stable, and its previous tracking state (null for a new
+    /// member).
     struct CachedResult {
         std::size_t row = 0;
         base::Ref<TrackingState> before;
     };
-    /// One look at one member.
+    /// Working data for the evaluation of one member.
     struct RowUpdate {
         std::size_t row = 0;
         std::string_view name;
         const Reachability* reach = nullptr;
-        /// Nothing when it is new.
+        /// The previous status, or null for a new member.
         const MemberStatus* before = nullptr;
-        /// The last one whose verdict was known, if any.
+        /// The last evaluation with a known verdict, if any.
         base::Ref<NodeEvaluation> lastKnown;
         TrackingState tracking;
         wire::IdentityRef identity;
         NodeEvaluation evaluation;
     };
 
-    /// All who can tell hold it alive, nothing else is known of it, and that was so before: then a
-    /// look at it finds what it found before, however late it is. So are nearly all of a large
-    /// cluster.
+    /// Returns true if all observers still report the member alive and nothing else is known about
+    /// it, so reevaluating it would give the same result. This holds for nearly all members of a
+    /// large cluster.
     bool isStable(const Inputs& inputs, std::size_t row, const MemberStatus& status) const;
     static bool isReapedBySerf(const Inputs& inputs, bool unlisted, RowUpdate& update);
-    /// Rows of whom anything is known beside what the tables say; some of them twice.
+    /// Returns the rows with data from sources other than the member views. May contain duplicates.
     static std::vector<std::size_t> rowsWithExtraData(const Inputs& inputs);
     void syncRows(const MemberNames& names);
     void insertRestored(const ViewMatrix& matrix);
     std::optional<std::size_t> rowOf(std::string_view member) const;
     bool isNotable(std::size_t row) const;
-    /// Only `judged` may have become or ceased to be notable.
+    /// Updates m_notable for the `evaluated` rows. No other row can have changed.
     void updateNotable(const std::vector<std::size_t>& evaluated);
     void evaluateAll(const Inputs& inputs, bool sameMode);
     void evaluate(const Inputs& inputs, std::size_t row);
-    /// Gives a member what a look found of another one; false when a look could find otherwise.
+    /// Copies the evaluation of the `cached` member to `row`. Returns false if a full evaluation
+    /// could give a different result.
     bool reuseEvaluation(const Inputs& inputs, std::size_t row, const CachedResult& cached);
     RowUpdate beginUpdate(const Inputs& inputs, std::size_t row) const;
     void computeEvaluation(const Inputs& inputs, RowUpdate& update);
@@ -162,7 +167,7 @@ private:
     base::Ref<NodeEvaluation> intern(NodeEvaluation evaluation);
     void setStatus(std::size_t row, MemberStatus status);
     bool isRecentJoin(const Inputs& inputs, const MemberStatus* before) const;
-    /// What is so now may have been so before anybody could see it.
+    /// Returns true if the member's current state may have begun before it could be observed.
     bool isOnsetUnknown(base::Instant now, const RowUpdate& update) const;
     StateVotes collectVotes(const Inputs& inputs, RowUpdate& update) const;
     void updateIdentity(const poller::ViewRow* newest, RowUpdate& update);
@@ -180,33 +185,34 @@ private:
     void add(Change::Kind kind, Severity severity, base::Instant at, std::string_view node,
              base::Phrase text);
 
-    /// In the order of names.
+    /// Sorted by name.
     MemberStatuses m_members;
     std::vector<base::Ref<TrackingState>> m_tracking;
-    /// Until the table has rows for them.
+    /// Restored members that do not have a matrix row yet.
     std::vector<MemberStatus> m_restored;
-    /// What was made last, for the next member that has the same.
+    /// Recently created values, which members with equal state share.
     std::array<base::Ref<NodeEvaluation>, 64> m_evaluationCache;
     base::Ref<TrackingState> m_lastTracking;
-    /// Rows that were not calm at the last look, and what ViewMatrix::revision() was then.
+    /// The rows that were not stable at the last evaluation, and ViewMatrix::revision() at that
+    /// time.
     std::vector<std::size_t> m_unstableRows;
     std::optional<std::uint64_t> m_matrixRevision;
     std::vector<std::size_t> m_notable;
     std::vector<MemberTraits> m_traits;
-    /// Of m_traits; nothing only during judge().
+    /// Derived from m_traits. Empty only during evaluate().
     std::optional<MemberIndex> m_memberIndex = MemberIndex(m_traits);
     TraitsReader m_reader;
-    /// The metadata that was read last, and what it says: many members have the same.
+    /// Caches the last decoded metadata and its role, because many members have the same metadata.
     wire::IdentityRef m_roleIdentity;
     base::Shared<apps::MemberRole> m_role;
-    /// Who is present, and what it says: during judge().
+    /// The name and column reader of each responding observer. Valid during evaluate().
     std::vector<std::pair<const std::string*, ViewMatrix::ColumnReader>> m_columnReaders;
-    /// By row, as rowsWithExtraData(): during judge().
+    /// One flag per row for rowsWithExtraData(). Valid during evaluate().
     std::vector<bool> m_hasExtraData;
     Mode m_mode;
     std::vector<Change> m_changes;
     std::vector<std::string> m_expired;
-    /// Everybody who was there at the beginning is known.
+    /// True once all initial members are known.
     bool m_hasBaseline = false;
 };
 

@@ -11,54 +11,55 @@
 
 namespace swimscope::diagnosis {
 
-/// What causes that compare members ask of each of them, in twelve bytes: for one conclusion a
-/// large cluster is gone through many times, and its members lie far apart in memory.
+/// A 12-byte summary of a member for rules that compare members. An evaluation scans the cluster
+/// many times, and the full statuses are scattered in memory.
 struct MemberTraits {
-    /// Of its address, IPv4 in IPv6 as IPv4: equal for one place, and seldom for two.
+    /// Hash of the address. An IPv4-mapped IPv6 address hashes like the IPv4 address.
     std::uint32_t addressHash = 0;
-    /// Numbers of the version bytes and of the product that its record announces; equal for equal
-    /// ones, and kMany for all beyond the first 254.
+    /// IDs of the member's version bytes and product. Equal values have equal IDs, and all values
+    /// after the first 254 get kOverflowId.
     std::uint8_t versionId = 0;
     std::uint8_t productId = 0;
     NodeVerdict nodeVerdict;
-    /// It has a record.
+    /// True if a member list has included the member.
     bool hasRecord : 1 = false;
-    /// Another node of ours.
+    /// True for a Swimscope node.
     bool isSwimscope : 1 = false;
-    /// It was not there when we began to look.
+    /// True if the member joined after monitoring began.
     bool isNew : 1 = false;
-    /// Its address is none that others could dial.
+    /// True if the address is empty or unspecified.
     bool undialable : 1 = false;
     bool loopback : 1 = false;
-    /// Its name is in small letters and plain ASCII.
+    /// True if the name is printable ASCII without uppercase letters or spaces.
     bool hasNormalizedName : 1 = false;
     bool hasNodeId : 1 = false;
 
     Verdict verdict() const { return nodeVerdict.verdict; }
     static constexpr std::uint8_t kOverflowId = std::numeric_limits<std::uint8_t>::max();
-    /// It counts when members are compared: neither gone nor ours.
+    /// Returns true if the member takes part in comparisons: it has a record, is not dead or left,
+    /// and is not a Swimscope node.
     bool isLivePeer() const {
         return hasRecord && !isSwimscope && verdict() != Verdict::Dead &&
                verdict() != Verdict::Left;
     }
-    /// It is present, at an address that can be dialled.
+    /// Returns true for a live peer whose address can be dialed.
     bool isDialable() const { return isLivePeer() && !undialable; }
     bool operator==(const MemberTraits&) const = default;
 };
 static_assert(sizeof(MemberTraits) == 12);
 
-/// Reads them off, and keeps the numbers.
+/// Computes MemberTraits and assigns the version and product IDs.
 class TraitsReader {
 public:
     MemberTraits read(const MemberStatus& status);
 
 private:
     std::vector<std::string> m_versions;
-    /// The first one is none.
+    /// ID 0 means no product.
     std::vector<std::string> m_products{std::string()};
 };
 
-/// Without letters that DNS and Consul take for others.
+/// Returns true if `name` has no characters that DNS or Consul would fold or ignore.
 bool isNormalizedName(std::string_view name);
 
 }  // namespace swimscope::diagnosis

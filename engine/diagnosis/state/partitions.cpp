@@ -7,7 +7,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Of the beliefs across the water, this part may still say alive while a split becomes known.
+/// While a partition is being detected, one in this many cross-group entries may still be alive.
 constexpr std::size_t kStillAliveOneIn = 10;
 
 bool isAlive(std::optional<poller::ReportedState> reported) {
@@ -32,7 +32,8 @@ Partitions::Partitions(const ClusterSnapshot& snapshot)
     mergeUnseparated();
 }
 
-/// Every observer holds every witness alive: by far the most usual case, and known already.
+/// Returns true if every observer reports every responder alive. This is the common case and needs
+/// only the tallies.
 bool Partitions::isFullyConnected() const {
     return std::all_of(m_rows.begin(), m_rows.end(), [this](const auto& row) {
         if (!row) {
@@ -43,8 +44,8 @@ bool Partitions::isFullyConnected() const {
     });
 }
 
-/// An answer that nobody could name is no member that others could hold alive: it goes with the
-/// first whom it holds alive.
+/// Adds each unidentified observer to the group of the first responder that it reports alive. Peers
+/// cannot list it, because it has no name.
 void Partitions::mergeUnidentified() {
     for (std::size_t a = 0; a < m_parents.size(); ++a) {
         for (std::size_t b = 0; b < m_parents.size() && !m_rows[a]; ++b) {
@@ -62,7 +63,8 @@ bool Partitions::areMutuallyAlive(std::size_t a, std::size_t b) const {
            isAlive(m_snapshot.reportedState(*m_rows[a], b));
 }
 
-/// Nearly everybody goes with the first of its group; what is left to compare are the groups.
+/// Groups the responders that report each other alive. Most match the first node of a group, so
+/// only the groups need pairwise comparison.
 void Partitions::mergeConnected() {
     std::vector<Group> groups;
     for (std::size_t responder = 0; responder < m_parents.size(); ++responder) {
@@ -86,7 +88,7 @@ void Partitions::mergeConnected() {
     }
 }
 
-/// Two of them hold each other alive.
+/// Returns true if some node of `a` and some node of `b` report each other alive.
 bool Partitions::haveLivePair(const Group& a, const Group& b) const {
     return std::any_of(a.begin(), a.end(), [&](std::size_t left) {
         const ViewMatrix::ColumnReader reader = m_snapshot.columnReader(left);
@@ -130,7 +132,8 @@ void Partitions::rebuildGroups() {
     }
 }
 
-/// Groups that are not truly apart become one: only one side lost the other, or not all of it did.
+/// Merges groups that are not really separated, because only one side or only part of a side has
+/// lost the other.
 void Partitions::mergeUnseparated() {
     for (bool again = true; again;) {
         again = false;
@@ -158,7 +161,8 @@ bool Partitions::areSeparateClusters() const {
             answers[*row] = true;
         }
     }
-    // Whom one side lost and the other one is were members together; its own dead prove nothing.
+    // A responding node that Serf lists as failed shows that the groups were one cluster. Nodes
+    // that are really dead prove nothing.
     bool hasSerfStatus = false;
     for (const std::size_t member : m_snapshot.notable()) {
         const std::string_view serfStatus = m_snapshot.status(member).serfStatus();
@@ -181,7 +185,7 @@ bool Partitions::areSeparateClusters() const {
     return true;
 }
 
-/// How often somebody of `a` holds somebody of `b` alive.
+/// Counts the pairs in which a node of `a` reports a node of `b` alive.
 std::size_t Partitions::countAlive(const Group& a, const Group& b) const {
     std::size_t alive = 0;
     for (const std::size_t left : a) {
@@ -193,8 +197,9 @@ std::size_t Partitions::countAlive(const Group& a, const Group& b) const {
     return alive;
 }
 
-/// While a split becomes known, the one side may have given up the other before the other one has;
-/// a single member that gives up many may as well be the one that is wrong.
+/// Returns true if two groups are partitioned. One side may detect the partition before the other.
+/// That counts only for groups of several nodes, because a single node that loses many peers may
+/// itself be faulty.
 bool Partitions::areSeparated(const Group& a, const Group& b) const {
     const std::size_t pairs = a.size() * b.size();
     const auto [fewer, more] = std::minmax({countAlive(a, b), countAlive(b, a)});

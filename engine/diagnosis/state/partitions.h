@@ -6,22 +6,22 @@
 
 namespace swimscope::diagnosis {
 
-/// Observers in groups that hold each other alive and the other groups not: the groups of a split
-/// cluster, the largest first. One group when the cluster is whole.
+/// Divides the responding observers into groups that report each other alive but not the other
+/// groups, largest first. A cluster without a partition has one group.
 ///
-/// News on its way makes no island. Who is only suspected, or newly joined, still holds the others
-/// alive itself; in a split both sides have stopped to, and that takes probes, not gossip.
+/// Gossip that is still spreading does not create a group. A suspected or newly joined node still
+/// reports its peers alive. In a partition, neither side does, and that requires failed probes.
 class Partitions {
 public:
     explicit Partitions(const ClusterSnapshot& snapshot);
 
-    /// Witnesses of the situation, in order.
+    /// Returns the groups as sorted lists of responder indexes.
     const std::vector<std::vector<std::size_t>>& groups() const { return m_groups; }
     bool isPartitioned() const { return m_groups.size() > 1; }
-    /// The groups have never been one cluster: none lists anybody of another, and Serf, which
-    /// remembers its failed for days, knows of none.
+    /// Returns true if the groups were never one cluster. No group lists a node of another, and
+    /// Serf, which keeps failed nodes for days, has no record of one.
     bool areSeparateClusters() const;
-    /// The group of a witness.
+    /// Returns the index of the group that contains `responder`.
     std::size_t groupOf(std::size_t responder) const { return m_groupOf[responder]; }
 
 private:
@@ -40,7 +40,7 @@ private:
     void mergeUnseparated();
 
     const ClusterSnapshot& m_snapshot;
-    /// By witness: the number of its own row, and its parent in the forest of groups.
+    /// For each responder, its member row and its parent in the union-find forest.
     std::vector<std::optional<std::size_t>> m_rows;
     std::vector<std::size_t> m_parents;
     std::vector<std::size_t> m_groupOf;

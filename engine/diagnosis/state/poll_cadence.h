@@ -8,14 +8,15 @@
 
 namespace swimscope::diagnosis {
 
-/// How often everybody is asked, read off the rounds of a sweep.
+/// Derives from the poller's progress events how often each node is polled.
 class PollCadence {
 public:
-    /// Where nobody asks again by itself, answers within this of the newest one belong together.
+    /// Without periodic polling, responses within this time of the newest one count as current.
     static constexpr base::Duration kOneShotWindow = std::chrono::seconds(60);
 
     void handleProgress(const poller::PollProgress& progress) {
-        // A round that ends a rest has not yet repeated what was read before it.
+        // A round that ends an idle backoff has not refreshed the older data yet, so keep the
+        // longer interval until it is done.
         const bool repeats = progress.done || progress.interval == base::Duration{};
         m_interval = repeats ? progress.interval : std::max(m_interval, progress.interval);
         m_currentRoundTime = progress.done ? base::Duration{} : progress.elapsed;
@@ -25,15 +26,15 @@ public:
         }
     }
     void handleWakeUp(base::Instant now) { m_awakeSince = now; }
-    /// What was heard before is past: this computer slept.
+    /// Returns when this host last resumed from suspend. Earlier responses are stale.
     base::Instant awakeSince() const { return m_awakeSince; }
 
-    /// Everybody was asked at least once.
+    /// Returns true if every node has been polled at least once.
     bool hasCompletedRound() const { return m_hasCompletedRound; }
-    /// Nobody looks again by itself.
+    /// Returns true if polling is not periodic.
     bool isOneShot() const { return m_interval == base::Duration{}; }
-    /// An answer counts for so long: it would have been repeated twice since. Nothing where nobody
-    /// asks again.
+    /// Returns the age at which a response is stale, which allows for two missed polls. Returns
+    /// nullopt without periodic polling.
     std::optional<base::Duration> staleAfter() const {
         return isOneShot()
                    ? std::nullopt
@@ -47,7 +48,7 @@ private:
     bool m_hasCompletedRound = false;
     base::Duration m_interval{};
     base::Duration m_lastRoundTime{};
-    /// The round that is not done yet, which may take longer than the last one.
+    /// Elapsed time of the unfinished round, which may take longer than the previous one.
     base::Duration m_currentRoundTime{};
     base::Instant m_awakeSince = base::Instant::min();
 };

@@ -15,34 +15,36 @@ namespace swimscope::diagnosis {
 namespace {
 
 constexpr std::uint32_t kPingWindow = 64;
-/// A member whose table is read seldom is silent after so many lost pings.
+/// A node without a recent fetch counts as silent after this many lost pings.
 constexpr std::uint32_t kSilentPings = 3;
-/// Until a ping is given up, its repetition included.
+/// Time until a ping counts as lost, including its retry.
 constexpr base::Duration kPingTimeout = std::chrono::seconds(2);
-/// Who answers elsewhere for so long, and not where it did before, has moved.
+/// A node that responds only at a new address for this long has moved.
 constexpr base::Duration kMoveTimeout = std::chrono::seconds(60);
-/// So many diallings in a row are not lost by chance.
+/// This many consecutive connection timeouts are not attributed to chance.
 constexpr std::uint32_t kMaxDialTimeouts = 3;
-/// Whose table was read within this answers, whatever its pings do.
+/// A node whose member list was fetched within this time counts as responding, even if its pings
+/// are lost.
 constexpr base::Duration kFetchValidity = std::chrono::seconds(30);
-/// Who answered somewhere within this is there, though nobody answers at its own address.
+/// Time to poll all nodes once. An absence may outlast an outage of this host by this much.
 constexpr base::Duration kOneRound = std::chrono::seconds(10);
-/// Fewer pings than this say nothing of a share.
+/// Minimum number of pings for a meaningful loss rate.
 constexpr std::uint32_t kMinPingsForLoss = 32;
-/// So many lost in a row are an absence.
+/// This many consecutive lost pings count as downtime rather than packet loss.
 constexpr std::uint32_t kAbsenceRunLength = 8;
-/// What pings showed holds for so long after the last one. Our own node pings everybody in turn, so
-/// in a large cluster it takes its time.
+/// Ping statistics stay valid for this long after the last ping. The local node probes round-robin,
+/// which is slow in a large cluster.
 constexpr base::Duration kPingStatsTtl = std::chrono::minutes(10);
 
-/// Nobody heard for longer than this is an outage, if several were asked.
+/// If several nodes were pinged and none responded for longer than this, it is an outage of this
+/// host.
 constexpr base::Duration kMinOutage = std::chrono::seconds(2);
 constexpr std::size_t kMaxMissed = 64;
 constexpr std::size_t kMaxOutages = 32;
 
-/// However long a member was away: that is an absence, and no habit of losing pings.
+/// Clears the longest run of lost pings, which indicates downtime rather than packet loss.
 std::uint64_t withoutLongestRun(std::uint64_t lost) {
-    // Each step takes one from the end of every run, until the longest alone is left.
+    // Each step shortens every run by one bit, until only the longest run is left.
     std::uint64_t last = lost;
     int length = 0;
     for (std::uint64_t left = lost; left != 0; left &= left >> 1) {
@@ -56,7 +58,7 @@ std::uint64_t withoutLongestRun(std::uint64_t lost) {
     return lost;
 }
 
-/// It may have been away more than once.
+/// Clears every run of lost pings that is long enough to count as downtime.
 std::uint64_t withoutAbsences(std::uint64_t lost) {
     std::uint64_t rest = withoutLongestRun(lost);
     while (std::popcount(lost) - std::popcount(rest) >= static_cast<int>(kAbsenceRunLength)) {
@@ -69,7 +71,7 @@ std::uint64_t withoutAbsences(std::uint64_t lost) {
 }  // namespace
 
 std::optional<base::Instant> Reachability::lastResponse() const {
-    // Nothing is less than any instant.
+    // An empty optional compares less than any time.
     const auto last = std::max({fetchedAt, udpAckAt, tcpAckAt});
     return replacedAt && last <= replacedAt ? std::nullopt : last;
 }
@@ -102,7 +104,7 @@ std::optional<double> Reachability::loss() const {
     if (pings < kMinPingsForLoss) {
         return std::nullopt;
     }
-    // That it, or we, were away for a while is no loss once it answers again.
+    // Once the node responds again, downtime at either end does not count as loss.
     const std::uint64_t lost = consecutiveLosses == 0 ? withoutAbsences(lostBits) : lostBits;
     return double(std::popcount(lost)) / double(std::min(pings, kPingWindow));
 }
@@ -110,7 +112,7 @@ std::optional<double> Reachability::loss() const {
 bool Reachability::hasPacketLoss() const {
     const double of = std::min(pings, kPingWindow);
     const double typical = kNormalLoss * of;
-    // One run says nothing of a habit, however short it is.
+    // A single run of losses, however short, does not indicate persistent packet loss.
     const std::uint64_t rest = withoutAbsences(lostBits);
     return std::popcount(rest == lostBits ? withoutLongestRun(rest) : rest) >=
            2 + typical + 4 * std::sqrt(typical);
@@ -244,7 +246,7 @@ bool ReachabilityTracker::wasLocalOutage(base::Instant from, base::Instant until
 
 void ReachabilityTracker::handleView(const poller::MemberView& view) {
     if (!view.observer.empty()) {
-        // Before it had a name it stood under its address.
+        // Until the node was identified, it was tracked under its address.
         remove(view.address.toString());
         std::string& resident = m_lastNameByAddress[view.address];
         const auto before = m_members.find(resident);
@@ -278,10 +280,10 @@ void ReachabilityTracker::handleView(const poller::MemberView& view) {
                 kPingStatsTtl) {
             reach->resetPingStats();
         }
-        // Whose pings alone are lost is back when one is answered.
+        // If only pings were lost, the node counts as returned at the next ack instead.
         if (std::exchange(reach->failures, 0) > 0) {
             reach->returnedAt = view.receivedAt;
-            // Pings that were lost while it was away say nothing of now.
+            // Pings lost while the node was down are no longer relevant.
             reach->consecutiveLosses = 0;
             reach->lostSince.reset();
         } else if (reach->consecutiveLosses >= kSilentPings && !reach->tcpOnlySince) {
@@ -306,7 +308,8 @@ void ReachabilityTracker::handleFetchFailure(base::Instant now,
     if (!failure.name.empty()) {
         remove(failure.address.toString());
     }
-    // A seed where it was before, or its own address behind a door.
+    // Ignore a failure at another address, such as an outdated seed or an advertised address behind
+    // a port forward.
     if (reach->fetchedAt && failure.address != reach->fetchedFrom &&
         now < *reach->fetchedAt + kMoveTimeout) {
         return;
@@ -317,8 +320,9 @@ void ReachabilityTracker::handleFetchFailure(base::Instant now,
     reach->failedSince = reach->failedSince.value_or(now);
     reach->lastFailureAt = now;
     ++reach->failures;
-    // A firewall of this computer drops a stream without a word, so what it said of a ping stands;
-    // and who took streams a moment ago is not gone because one dialling was lost.
+    // Keep the earlier reason on a timeout. A local firewall drops TCP silently, so its error for a
+    // ping is more precise. A single timeout also does not prove that a host which just accepted
+    // connections is gone.
     const bool timedOut = failure.error == poller::FetchError::TimedOut;
     reach->timeouts = timedOut ? reach->timeouts + 1 : 0;
     const bool keepReason = reach->failures > 1 && timedOut &&
@@ -346,7 +350,7 @@ void ReachabilityTracker::handlePing(base::Instant now, const poller::PingComple
     if (!reach) {
         return;
     }
-    // The address that it had before says nothing of it.
+    // Ignore a lost ping to the node's previous address.
     if (!ping.rtt && reach->respondsAsAdvertised && ping.address != reach->fetchedFrom &&
         now < *reach->fetchedAt + kMoveTimeout) {
         return;
@@ -384,7 +388,7 @@ void ReachabilityTracker::handlePing(base::Instant now, const poller::PingComple
         reach->lostSince = reach->lostSince.value_or(now);
         reach->lastLossAt = now;
         ++reach->consecutiveLosses;
-        // One that was on its way when the table came may have been lost before.
+        // A ping that was in flight during the fetch may have been lost before it.
         const bool after = reach->tcpOnlySince && now > *reach->tcpOnlySince + kPingTimeout;
         reach->lossesSinceTcpOnly += after ? 1 : 0;
     }
@@ -395,7 +399,7 @@ void ReachabilityTracker::handleIndirectAck(base::Instant now, const poller::Pin
     if (!reach) {
         return;
     }
-    // What comes by others comes over our network as well.
+    // An indirect ack also shows that this host's network works.
     recordResponse(now, lost.node, *reach);
     handlePing(now, lost);
     reach->tcpOnlySince.reset();

@@ -15,139 +15,145 @@
 
 namespace swimscope::diagnosis {
 
-/// The share of round trips that ordinary networks lose at most.
+/// The highest fraction of round trips that a healthy network is expected to lose.
 inline constexpr double kNormalLoss = 0.04;
 
-/// How our own contact with one member goes: whether its table could be read, and whether it
-/// answers pings.
+/// Tracks how well this host reaches one node, for both member list fetches and pings.
 struct Reachability {
-    /// Where it was asked last.
+    /// The address at which the node was last polled.
     base::Endpoint address;
-    /// Where it answers all the time, and when it last did; an address that it shares with another
-    /// one leads to it now and then only.
+    /// The address at which the node responds consistently, and when it last did. A shared address
+    /// reaches the node only sometimes.
     std::optional<base::Endpoint> stableAddress;
     base::Instant stableAddressSeenAt{};
-    /// Another member answered there: then its process has ended, unless it answers again.
+    /// When another node responded at this node's address. The process is assumed to have exited
+    /// unless it responds again.
     std::optional<base::Instant> replacedAt;
-    /// It did: both go on.
+    /// True if the node responded again after being replaced, so two nodes run at one address.
     bool sharesAddress = false;
-    /// Where it answered and said that it is somewhere else.
+    /// An address at which the node responded but which it does not advertise.
     std::optional<base::Endpoint> unadvertisedAddress;
-    /// It answered where it says that it is.
+    /// True if the node has responded at its advertised address.
     bool respondsAsAdvertised = false;
-    /// Its table: the last answer, from where, and the failures since.
+    /// Time and address of the last successful member list fetch, and the failures since then.
     std::optional<base::Instant> fetchedAt;
     base::Endpoint fetchedFrom;
     std::optional<base::Instant> failedSince;
     base::Instant lastFailureAt{};
     std::uint32_t failures = 0;
-    /// Diallings in a row to which nobody said anything.
+    /// Number of consecutive connection attempts that timed out.
     std::uint32_t timeouts = 0;
     poller::FetchError failureKind = poller::FetchError::Other;
-    /// The last connection was refused by this host, which has the node's address but is not known
-    /// to be the node's host. `how` is Other then.
+    /// True if the last connection was refused by this host, which has the node's address but is
+    /// not known to be the node's host. `failureKind` is then Other.
     bool refusedByThisHost = false;
     base::LocalizedText failureReason;
-    /// Pings by datagram: the last answer, and those lost in a row since.
+    /// Time of the last ack to a UDP ping.
     std::optional<base::Instant> udpAckAt;
-    /// How often its table failed again after it had answered a ping.
+    /// Number of fetches that failed again after the node had acked a UDP ping.
     std::uint32_t failuresAfterUdpAck = 0;
-    /// The same after a ping by stream.
+    /// Number of fetches that failed again after the node had acked a TCP ping.
     std::uint32_t failuresAfterTcpAck = 0;
     std::optional<base::Instant> lostSince;
     base::Instant lastLossAt{};
     std::uint32_t consecutiveLosses = 0;
-    /// Its table came though its pings had been lost; and how many were sent and lost since.
+    /// When a fetch succeeded although UDP pings were being lost, and the number of pings sent and
+    /// lost since then.
     std::optional<base::Instant> tcpOnlySince;
     std::uint32_t lossesSinceTcpOnly = 0;
-    /// When it last answered after a silence.
+    /// When the node last responded after being silent.
     base::Instant returnedAt = base::Instant::min();
-    /// The newest 64 pings, the last one lowest: 1 is lost.
+    /// Results of the last 64 pings, newest in the lowest bit. A set bit is a lost ping.
     std::uint64_t lostBits = 0;
     std::uint32_t pings = 0;
 
-    /// The last ping over a stream of its own that it answered.
+    /// Time of the last ack to a TCP ping.
     std::optional<base::Instant> tcpAckAt;
 
-    /// Its pings began to count anew: another process runs there.
+    /// When the node's ping sequence numbers were last reset, which indicates a new process.
     std::optional<base::Instant> restartedAt;
 
-    /// The last thing that proved that it lives.
+    /// Returns the time of the last response of any kind, or nullopt if there is none or the node
+    /// was replaced since.
     std::optional<base::Instant> lastResponse() const;
-    /// Its table was asked for in vain since it was last read.
+    /// Returns true if the last member list fetch failed.
     bool isFailing() const { return failures > 0; }
-    /// Its host is there: it refuses, or accepts for a process that hangs, or says what we cannot
-    /// read.
+    /// Returns true if the last failure shows that the host is up, such as a refused connection, a
+    /// hung process or an undecodable response.
     bool isHostReachable() const;
-    /// Answered by datagram after its table could not be read.
+    /// Returns true if the node has acked a UDP ping since its fetches began to fail.
     bool hasUdpAckSinceFailure() const {
         return isFailing() && udpAckAt && *udpAckAt >= *failedSince;
     }
-    /// Its host is there and says that nothing listens, after the last proof of life.
+    /// Returns true if the node's host refuses connections and the node has not acked a ping since.
     bool isRefusing() const {
         return isFailing() && failureKind == poller::FetchError::Refused &&
                !hasUdpAckSinceFailure();
     }
-    /// Answered a ping by stream after its table could not be read.
+    /// Returns true if the node has acked a TCP ping since its fetches began to fail.
     bool hasTcpAckSinceFailure() const {
         return isFailing() && tcpAckAt && *tcpAckAt >= *failedSince;
     }
-    /// It answers in no way any more.
+    /// Returns true if the node no longer responds over any transport.
     bool isSilent() const;
-    /// Since when; without a meaning unless silent().
+    /// Returns when the node stopped responding. Requires isSilent().
     base::Instant silentSince() const { return isFailing() ? *failedSince : *lostSince; }
-    /// It is not only where it says that it is, so pings to there may be another one's.
+    /// Returns true if the node's address is unreliable, so pings may reach a different node.
     bool hasAmbiguousAddress() const { return unadvertisedAddress || sharesAddress; }
-    /// More of its pings are lost than an ordinary network loses, and it is there.
+    /// Returns true if the node loses significantly more pings than kNormalLoss, not counting
+    /// downtime.
     bool hasPacketLoss() const;
-    /// It has answered one of its last pings, and has not gone since.
+    /// Returns true if the node has acked a recent ping and has not gone down since.
     bool respondsToPings() const;
-    /// Its tables come, and its pings are lost before and after.
+    /// Returns true if fetches succeed while UDP pings are lost both before and after them.
     bool isTcpOnly() const;
-    /// What its pings showed is past: nobody pings it any more.
+    /// Clears the ping statistics, which are stale once the node is no longer pinged.
     void resetPingStats();
-    /// Some of its last pings were lost.
+    /// Returns true if recent pings were lost, not counting the longest run of losses.
     bool hasRecentLoss() const;
-    /// Share of the last pings without an answer; nothing before enough of them. All of them while
-    /// it answers none.
+    /// Returns the fraction of recent pings that were lost, or nullopt if there are too few.
+    /// Returns 1 while the node acks none.
     std::optional<double> loss() const;
-    /// It was this computer that was away, and is back.
+    /// Discards the current run of lost pings after an outage of this host.
     void discardOutageLosses(base::Instant now);
 };
 
-/// Of the members that we ping, so many answer, and so many take streams only: it is at our end
-/// that UDP is closed.
+/// Returns true if UDP appears to be blocked at this host: no node acks pings and several respond
+/// only over TCP.
 inline bool isUdpBlockedLocally(std::size_t ackingCount, std::size_t tcpOnlyCount) {
     return ackingCount == 0 && tcpOnlyCount > 1;
 }
 
-/// A time in which nobody beyond this computer was heard, though several were asked: what they did
-/// not answer then says nothing of them.
+/// A period in which no remote node responded although several were pinged. Losses in this period
+/// are not attributed to the nodes.
 struct Outage {
     base::Instant from{};
     base::Instant until{};
 };
 
-/// Our contacts, by member; by address where nobody could be named.
+/// Tracks the Reachability of each node by name, or by address if the node is unidentified.
 class ReachabilityTracker {
 public:
     void handleView(const poller::MemberView& view);
     void handleFetchFailure(base::Instant now, const poller::FetchFailed& failure);
     void handlePing(base::Instant now, const poller::PingCompleted& ping);
-    /// A ping of ours was lost, and others had an answer from the member: its port takes datagrams.
+    /// Records a lost direct ping that was followed by an indirect ack, which shows that the node's
+    /// UDP port is open.
     void handleIndirectAck(base::Instant now, const poller::PingCompleted& lost);
     void handleReverseProbe(base::Instant now, const poller::ReverseProbeReceived& probe);
     void remove(std::string_view member);
-    /// Addresses that this computer has or had, loopback aside.
+    /// Adds current or former addresses of this host. Loopback addresses are ignored.
     void addLocalAddresses(const std::vector<base::IpAddress>& addresses);
 
-    /// Runs on this computer, and shares the fate of its network.
+    /// Returns true if the node runs on this host, so its responses do not show that the network
+    /// works.
     bool isOnThisHost(const Reachability& reach) const;
     using Entry = std::pair<const std::string, Reachability>;
-    /// Those who show by their silence that this computer is cut off: members on others, once one
-    /// of them has answered, or else all.
+    /// Returns the nodes whose silence indicates a lost connection: the remote nodes if any has
+    /// ever responded, otherwise all nodes.
     std::vector<const Entry*> referenceNodes() const;
-    /// Somebody was away from then to then, and so were all others beyond this computer.
+    /// Returns true if a node's absence from `from` to `until` coincides with an outage of this
+    /// host.
     bool wasLocalOutage(base::Instant from, base::Instant until) const;
 
     const Reachability* find(std::string_view member) const;
@@ -155,23 +161,23 @@ public:
 
 private:
     Reachability* findOrAdd(const std::string& member);
-    /// Whether a node has answered at its advertised address in the same network as `ip`.
+    /// Returns true if a node has responded at its advertised address in the same network as `ip`.
     bool isInClusterNetwork(const base::IpAddress& ip) const;
-    /// Ends an outage of ours, if there was one.
+    /// Records a response from a node, which ends any outage of this host.
     void recordResponse(base::Instant now, const std::string& member, const Reachability& reach);
-    /// An ack has come. What was lost while UDP was closed at our end is held against nobody.
+    /// Called on an ack. If UDP was blocked at this host, discards the losses from that period.
     void handleUdpRestored(base::Instant now);
 
     std::map<std::string, Reachability, std::less<>> m_members;
-    /// The same for find(), which every cause calls for every member.
+    /// Hash index into m_members for find(), which every rule calls for every member.
     std::unordered_map<std::string_view, Reachability*> m_byName;
     std::set<base::IpAddress> m_localAddresses;
-    /// Who answered last at an address.
+    /// The name that last responded at each address.
     std::map<base::Endpoint, std::string> m_lastNameByAddress;
-    /// When anybody beyond this computer was heard last, and whose pings were lost since.
+    /// When any remote node last responded, and the nodes whose pings have been lost since.
     base::Instant m_lastResponseAt{};
     std::set<std::string> m_missed;
-    /// The newest last.
+    /// Oldest first.
     std::vector<Outage> m_outages;
 };
 

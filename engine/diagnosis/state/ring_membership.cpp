@@ -14,7 +14,7 @@ std::string_view stripRandomSuffix(std::string_view name) {
     return random ? name.substr(0, dash) : name;
 }
 
-/// Who is who in one view.
+/// Finds the members of one view by name or IP address.
 class MemberLookup {
 public:
     explicit MemberLookup(const poller::MemberView& view) {
@@ -24,7 +24,7 @@ public:
             m_byAddress.emplace(row.identity->address().ip, row.name());
         }
     }
-    /// "" for somebody who is not listed.
+    /// Returns the member name for a ring instance, or an empty string if it is not listed.
     std::string_view find(const apps::RingInstance& instance) const {
         if (const auto named = m_byName.find(instance.id); named != m_byName.end()) {
             return named->second;

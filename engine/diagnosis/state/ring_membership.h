@@ -11,24 +11,25 @@
 
 namespace swimscope::diagnosis {
 
-/// Where the members of Loki, Mimir, Tempo and Cortex stand in the rings by which they share work:
-/// by name, and in the words of tags. "collectors/ring" is "ACTIVE", and "zone" its zone.
+/// Maps member names to their entries in the hash rings of Loki, Mimir, Tempo and Cortex. The
+/// entries are tags, for example "collectors/ring" with the value "ACTIVE", and "zone".
 class RingMembership {
 public:
     RingMembership() = default;
-    /// An instance is the member of its name, to which dskit may have added eight random digits, or
-    /// else the first one at its address. `state` came with the view; none but dskit's has rings.
+    /// Matches each ring instance to a member by name, ignoring dskit's eight-digit random suffix,
+    /// or else to the first member at its address. `state` is the application state of `view`. Only
+    /// dskit state has rings.
     RingMembership(const poller::MemberView& view, const apps::UserState& state);
 
     bool empty() const { return m_tags.empty(); }
-    /// Empty for whoever stands in no ring.
+    /// Returns the member's ring tags. Empty if it is in no ring.
     const apps::Tags& tagsFor(std::string_view member) const;
 
 private:
     std::map<std::string, apps::Tags, std::less<>> m_tags;
 };
 
-/// Enters a member's places where other products say what a member is.
+/// Fills the role and datacenter of `role` from a member's ring tags.
 void applyRingTags(const apps::Tags& tags, apps::MemberRole& role);
 
 }  // namespace swimscope::diagnosis

@@ -13,30 +13,30 @@
 
 namespace swimscope::diagnosis {
 
-/// What Serf's agents have on their own lists, which remember for a day or more who failed or left,
-/// while memberlist forgets both within a minute. Most agents say the same, so equal lists are kept
-/// once.
+/// Stores the failed and left nodes in each Serf agent's member list. Serf keeps them for a day or
+/// more, while memberlist reaps them within a minute. Identical lists are stored once.
 class SerfLists {
 public:
-    /// Agents that call a member so.
+    /// Number of agents that list a member as failed and as left.
     struct StatusCount {
         std::uint32_t failed = 0;
         std::uint32_t left = 0;
     };
     using StatusCounts = std::map<std::string, StatusCount, std::less<>>;
 
-    /// `state` came with the view.
+    /// Stores an agent's list. `state` is the Serf state that arrived with `view`.
     void handleView(const poller::MemberView& view, const apps::SerfPushPull& state);
     void remove(std::string_view agent);
-    /// Some agent has told its list.
+    /// Returns true if any agent's list has been received.
     bool hasData() const { return !m_agents.empty(); }
 
-    /// Everybody who has failed or left by the word of agents that are `present`.
+    /// Returns the counts for all failed or left nodes, using only the agents for which
+    /// `isResponding` returns true.
     StatusCounts statusCounts(
         const std::function<bool(const std::string& agent)>& isResponding) const;
 
 private:
-    /// Names with what they are, those that live aside.
+    /// The names and statuses of the failed and left nodes.
     using DepartedList = std::vector<std::pair<std::string, apps::SerfStatus>>;
 
     std::map<DepartedList, std::size_t> m_lists;

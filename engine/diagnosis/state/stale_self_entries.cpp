@@ -8,14 +8,15 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Where only an application's list names it, its address is not known.
+/// Returns true if the cluster lists the node. If only an application's list has it, its address is
+/// unknown and its peers are matched instead.
 bool isListed(const UnconfirmedLeave& node, const ViewMatrix& matrix) {
     const auto row = matrix.findMember(node.node.name);
     const poller::ViewRow* reported = row ? matrix.newest(*row) : nullptr;
     if (!reported) {
         return row && isSameCluster(node, matrix);
     }
-    // Another program may have its name and its place by now.
+    // Another program may have taken over the name and address.
     return reported->identity->address() == node.node.address &&
            (reported->identity->meta().empty() || apps::isSwimscope(reported->identity->meta()));
 }

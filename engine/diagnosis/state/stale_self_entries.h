@@ -10,16 +10,17 @@
 
 namespace swimscope::diagnosis {
 
-/// This is the cluster in which the node was: somebody who was with it is listed.
+/// Returns true if `matrix` lists one of the node's former peers, which identifies the cluster that
+/// the node was in.
 bool isSameCluster(const UnconfirmedLeave& node, const ViewMatrix& matrix);
 
-/// Nodes of this computer's that ended unheard, as far as the cluster that is looked at may still
-/// remember them.
+/// Tracks earlier local nodes that exited without a confirmed leave and that the observed cluster
+/// still lists.
 class StaleSelfEntries {
 public:
     struct Entry {
         UnconfirmedLeave leave;
-        /// It may lie before the clock of this run began.
+        /// May precede the start of this run's clock.
         base::Instant exitedAt{};
     };
 
@@ -27,9 +28,9 @@ public:
         m_listed.clear();
         m_all = std::move(all);
     }
-    /// When the tables have changed.
+    /// Determines which entries the cluster lists. Call it after the matrix has changed.
     void update(const ViewMatrix& matrix);
-    /// Nothing when `member` is none of them.
+    /// Returns the entry for `member`, or null if it is not an earlier local node.
     const Entry* find(std::string_view member) const;
 
 private:

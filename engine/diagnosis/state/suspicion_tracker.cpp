@@ -15,18 +15,18 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// A suspicion that nobody repeats any more is over after this: the longest suspicion timeout of a
-/// LAN cluster of ten thousand.
+/// A suspicion that is no longer gossiped expires after this time. It is the longest suspicion
+/// timeout in a LAN cluster of 10,000 nodes.
 constexpr base::Duration kMaxSuspicionAge = 96s;
-/// Of two things that are seen this close to each other, either may have been the first.
+/// Two events observed within this interval may have happened in either order.
 constexpr base::Duration kOrderingTolerance = 20s;
 constexpr base::Duration kRefuteTimeout = 15s;
 constexpr base::Duration kGossipDelay = 4s;
-/// Accusations of this long ago say nothing about an accuser of today.
+/// Suspicions older than this do not count against the suspecter.
 constexpr base::Duration kSuspecterWindow = 10min;
-/// Doubts that were wrong, and members they were about, from which it is no chance any more. In
-/// simulations a culprit stands at an end of six doubts in ten or more, and whoever only bridges a
-/// split at fewer.
+/// Minimum numbers of false suspicions and of targets that rule out chance. In simulations, a
+/// faulty node is involved in at least 60% of the suspicions, and a node that only bridges a
+/// partition in fewer.
 constexpr std::size_t kMinMutualSuspicions = 8;
 constexpr std::size_t kMinMutualTargets = 3;
 constexpr base::Duration kMutualWindow = 2min;
@@ -35,7 +35,8 @@ bool isSuspectOrDead(poller::ReportedState state) {
     return state == poller::ReportedState::Suspect || state == poller::ReportedState::Dead;
 }
 
-/// Somebody doubts it for longer than a refutation takes.
+/// Returns true if an observer has reported `member` as suspect or dead for longer than a
+/// refutation takes.
 bool isSuspectedPastTimeout(const ClusterSnapshot& snapshot, std::size_t member) {
     const ObserversByState sides = snapshot.observersByState(member);
     const auto old = [&](std::size_t responder) {
@@ -46,14 +47,14 @@ bool isSuspectedPastTimeout(const ClusterSnapshot& snapshot, std::size_t member)
            std::any_of(sides.dead.begin(), sides.dead.end(), old);
 }
 
-/// It has answered us since it was doubted.
+/// Returns true if `member` has responded after `at` and its polls are not failing.
 bool hasRespondedSince(const ClusterSnapshot& snapshot, std::string_view member, base::Instant at) {
     const Reachability* reach = snapshot.reachability().find(member);
     const auto last = reach ? reach->lastResponse() : std::nullopt;
     return last && *last > at && !reach->isFailing();
 }
 
-/// Its process was gone: who doubted it then was right.
+/// Returns true if the node was down around `at`, so suspecting it was correct.
 bool wasDown(const MemberStatus& status, base::Instant at) {
     return std::any_of(status.history()->absences.begin(), status.history()->absences.end(),
                        [at](const Absence& item) {
@@ -62,7 +63,7 @@ bool wasDown(const MemberStatus& status, base::Instant at) {
                        });
 }
 
-/// Most others did not hold it alive about then.
+/// Returns true if at least half of the peers did not report the node alive around `at`.
 bool wasIsolated(const ClusterSnapshot& snapshot, std::string_view name, base::Instant at) {
     const auto member = snapshot.matrix().findMember(name);
     if (!member) {
@@ -177,8 +178,8 @@ void SuspicionTracker::handleGossip(base::Instant now, const poller::GossipRecei
     reopen(gossip.node, *entry, gossip.incarnation);
     entry->dead = entry->dead || dead;
     entry->lastGossipAt = now;
-    // A table that showed it before gossip could bring it is where it began: whoever merges that
-    // table accuses in its own name.
+    // If a member list showed the suspicion before gossip could have delivered it, that observer is
+    // the origin. Nodes that merge its list raise the suspicion in their own name.
     const bool sooner = entry->first && now > entry->first->at + kGossipDelay;
     if (!entry->onsetUnknown &&
         (!entry->first ||
@@ -231,7 +232,7 @@ void SuspicionTracker::handleView(const ViewMatrix& matrix, const poller::Member
         const auto member = matrix.findMember(target);
         if (member) {
             entry.listed = true;
-            // Only a word for it can make those that most have said.
+            // Only an alive entry can create a majority for alive.
             const poller::ViewRow* reported = entry.open ? view.find(target) : nullptr;
             if (reported && reported->state == poller::ReportedState::Alive &&
                 reported->incarnation > entry.incarnation) {
@@ -240,7 +241,8 @@ void SuspicionTracker::handleView(const ViewMatrix& matrix, const poller::Member
                 withdraw(matrix, target, entry, view.observer, view.requestedAt);
             }
         } else if (entry.listed) {
-            // Everybody forgot it; who takes the name next begins at incarnation 1 again.
+            // All observers have reaped the node. The next node with this name starts at
+            // incarnation 1.
             entry.listed = false;
             close(target, entry);
             entry.incarnation = 0;
@@ -359,7 +361,7 @@ bool SuspicionTracker::isStillGossiped(const ClusterSnapshot& snapshot,
     if (!snapshot.matrix().findMember(target)) {
         return true;
     }
-    // Tables that were read after the gossip had time to arrive know better.
+    // Member lists fetched after the gossip had time to spread take precedence.
     std::size_t later = 0;
     for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
         later += snapshot.view(responder).requestedAt > entry.lastGossipAt + snapshot.gossipTime()
@@ -426,12 +428,12 @@ void SuspicionTracker::updateMutualSuspicions(const ClusterSnapshot& snapshot) {
             targets.push_back(known->first);
         }
     }
-    // What was so a moment ago is so until somebody stands out.
+    // Hysteresis: once detected, mutual suspicion persists until one node clearly dominates.
     const bool mutual =
         m_mutual.empty()
             ? suspicionCount >= kMinMutualSuspicions && 9 * maxInvolved <= 5 * suspicionCount
             : 2 * suspicionCount >= kMinMutualSuspicions && 3 * maxInvolved <= 2 * suspicionCount;
-    // In a rolling restart everybody is doubted once.
+    // A rolling restart causes one suspicion per node, so require repeated suspicions.
     const bool isRepeated = 2 * suspicionCount >= 3 * targets.size();
     if (!mutual || !isRepeated || targets.size() < kMinMutualTargets) {
         targets.clear();
@@ -472,7 +474,7 @@ std::vector<FalseSuspecter> SuspicionTracker::findFalseSuspecters(
             continue;
         }
         const auto first = firstSuspicion(target);
-        // It is back, and not everybody has heard of that.
+        // The node has returned, and not every peer knows yet.
         if (first && wasDown(snapshot.status(member), first->at)) {
             continue;
         }

@@ -14,63 +14,67 @@
 
 namespace swimscope::diagnosis {
 
-/// One that doubted members of late who lived.
+/// A node that recently suspected nodes that were alive.
 struct FalseSuspecter {
     std::string name;
     std::set<std::string> targets;
-    /// Of these, who has refuted, or was doubted for longer than that takes.
+    /// The targets that have refuted, or have stayed suspected for longer than a refutation takes.
     std::set<std::string> proven;
-    /// So many of them are doubted now.
+    /// Number of targets that are currently suspected.
     std::size_t openCount = 0;
-    /// So many of so many wrong doubts began with it.
+    /// Number of false suspicions that this node started, out of `totalCount` in the cluster.
     std::size_t suspicionCount = 0;
     std::size_t totalCount = 0;
 };
 
-/// "a suspects it at incarnation 1, first hand: it told us itself". `self` is our own node, or "".
+/// Formats a suspicion and its source as a line of evidence. `self` is the name of the local node,
+/// or empty.
 base::Phrase formatEvidence(const SuspicionRecord& suspicion, const std::string& self);
 
-/// Who suspects whom, from gossip that the tap heard and from tables. An accusation stands until
-/// its victim refutes it at a higher incarnation, most hold it alive again, or its accuser does at
-/// the same incarnation: that one has begun anew.
+/// Tracks which nodes suspect which, based on sampled gossip and member lists. A suspicion stays
+/// open until the target refutes it with a higher incarnation or most observers report the target
+/// alive again. It also ends if the suspecter reports the target alive at the same incarnation,
+/// which means that the suspecter has restarted.
 class SuspicionTracker {
 public:
     void handleGossip(base::Instant now, const poller::GossipReceived& gossip);
-    /// Somebody says that the member is alive at this incarnation. True when that ends what stood
-    /// against it.
+    /// Handles an alive message for `target` at `incarnation`. Returns true if the message ends an
+    /// open suspicion.
     bool refute(std::string_view target, std::uint32_t incarnation);
-    /// After the matrix took the view.
+    /// Updates the suspicions from a member view. Call it after adding the view to `matrix`.
     void handleView(const ViewMatrix& matrix, const poller::MemberView& view);
-    /// Our own node is gone, and what it held against others with it.
+    /// Withdraws all suspicions raised by `suspecter`. Used when the local node shuts down.
     void removeSuspecter(const ViewMatrix& matrix, std::string_view suspecter);
 
-    /// Everybody whom somebody has ever doubted, by name. Valid until the next word that is heard.
+    /// Returns all nodes that were ever suspected, sorted by name. The views are valid until the
+    /// next update.
     std::vector<std::string_view> trackedNodes() const;
     std::optional<FirstSuspicion> firstSuspicion(std::string_view node) const;
-    /// At the newest incarnation, the first accuser first.
+    /// Returns the nodes that suspect `node` at its latest incarnation, earliest first.
     std::vector<std::string> suspectedBy(std::string_view node) const;
-    /// What stands against the member by gossip's words, since tables name no accuser: first hand
-    /// first, then retold, then second hand, and each in the order heard.
+    /// Returns the open suspicions against `node`, sorted by SuspicionSource and then by arrival.
+    /// Only gossip is used, because member lists do not name the suspecter.
     std::vector<SuspicionRecord> openSuspicions(std::string_view node) const;
-    /// Members about whom standing() may have changed since the last call, each once.
+    /// Returns the nodes whose openSuspicions() may have changed since the last call, without
+    /// duplicates.
     std::vector<std::string> takeChanged();
 
-    /// Gossip accuses it, and the tables cannot know better yet.
+    /// Returns true if gossip suspects `target` and most member lists are too old to contradict it.
     bool isStillGossiped(const ClusterSnapshot& snapshot, std::string_view target) const;
-    /// Everybody against whom gossip's or a table's word stands.
+    /// Returns the nodes with an open suspicion from gossip or from a member list.
     std::vector<std::string> suspectedNodes() const;
-    /// With whom the doubts began that it refuted.
+    /// Returns the nodes that started the suspicions that `target` has refuted.
     std::set<std::string> refutedSuspecters(std::string_view target) const;
-    /// Who doubted members that lived, by name. Whoever was held dead by most others at the time
-    /// is cut off, and no accuser.
+    /// Returns the nodes that suspected live nodes, sorted by name. A node that most peers
+    /// considered dead at the time was isolated and does not count.
     std::vector<FalseSuspecter> findFalseSuspecters(const ClusterSnapshot& snapshot) const;
-    /// To be called before each conclusion, for mutuallySuspected().
+    /// Recomputes mutuallySuspected(). Call it before each evaluation.
     void updateMutualSuspicions(const ClusterSnapshot& snapshot);
-    /// Who was doubted of late though it lived, when no one member stands at one end of most of
-    /// these doubts: then nobody of them is the cause. Empty when somebody does, or they are few.
+    /// Returns the live nodes that were recently suspected, if no single node is involved in most
+    /// of those suspicions. Empty if one node is, or if there are too few suspicions.
     const std::vector<std::string>& mutuallySuspected() const { return m_mutual; }
-    /// With whom the doubt about a member began that stands now: whoever was seen to be the first,
-    /// or else the only one who has it. "" when that is not known.
+    /// Returns the node that started the current suspicion of `member`: the first one observed, or
+    /// else the only one that reports it. Empty if unknown.
     std::string firstSuspecter(const ClusterSnapshot& snapshot, std::size_t member) const;
 
 private:
@@ -78,14 +82,14 @@ private:
         std::vector<SuspicionRecord> suspicions;
         std::uint32_t incarnation = 0;
         std::optional<FirstSuspicion> first;
-        /// Who began the doubts that it refuted; the last ones, at most kMaxRefutations.
+        /// Origins of the most recent refuted suspicions, at most kMaxRefutations.
         std::vector<FirstSuspicion> refuted;
-        /// It was suspect or dead before anybody saw it turn.
+        /// True if the node was already suspect or dead when first observed.
         bool onsetUnknown = false;
         bool open = false;
-        /// A table listed the victim.
+        /// True if a member list has included the target.
         bool listed = false;
-        /// Somebody declared it dead at `incarnation`.
+        /// True if some node declared the target dead at `incarnation`.
         bool dead = false;
         base::Instant lastGossipAt{};
     };
@@ -93,9 +97,9 @@ private:
     Case* findOrAddCase(std::string_view target);
     void reopen(std::string_view target, Case& entry, std::uint32_t incarnation);
     void close(const std::string& target, Case& entry);
-    /// It lived all the time.
+    /// Closes the case and records that the suspicion was false.
     void closeAsRefuted(const std::string& target, Case& entry);
-    /// What `accuser` has said before `until` does not stand any more.
+    /// Withdraws the suspicions that `suspecter` raised before `until`.
     void withdraw(const ViewMatrix& matrix, const std::string& target, Case& entry,
                   std::string_view suspecter, base::Instant until);
     void closeIfAlive(const ViewMatrix& matrix, std::size_t member, const std::string& target,
@@ -103,7 +107,7 @@ private:
 
     std::map<std::string, Case, std::less<>> m_cases;
     std::vector<std::string> m_mutual;
-    /// Whose standing accusations changed.
+    /// Nodes whose open suspicions have changed.
     std::set<std::string, std::less<>> m_changed;
 };
 

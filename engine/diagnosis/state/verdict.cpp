@@ -8,7 +8,7 @@ namespace {
 
 constexpr std::uint32_t kMinMajority = 3;
 
-/// One voice against three or more that all say the same is no vote.
+/// Drops a single vote that opposes three or more unanimous votes.
 Tally dropLoneOutlier(Tally tally) {
     std::uint32_t* const counts[] = {&tally.alive, &tally.suspect, &tally.dead, &tally.left,
                                      &tally.absent};
@@ -29,7 +29,8 @@ NodeVerdict verdictFromPeers(const StateVotes& votes) {
     }
     const Tally tally = dropLoneOutlier(counted);
     const bool isDown = tally.liveCount() == 0;
-    // Whoever heard its goodbye knows more than who only misses it, or has not heard it yet.
+    // An observer that saw the leave has better information than one that only misses the member or
+    // has not received the leave yet.
     const bool leftGracefully = tally.left > 0 && (isDown || 2 * tally.left > tally.all());
     if (votes.hasLeft || leftGracefully || (isDown && votes.serfLeft > votes.serfFailed)) {
         return {Verdict::Left, false, false};

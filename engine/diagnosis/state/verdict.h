@@ -7,60 +7,64 @@
 
 namespace swimscope::diagnosis {
 
-/// What a member is, after everything that is known of it now.
+/// The state of a member, combined from all current sources.
 enum class Verdict : std::uint8_t {
-    Unknown,  ///< nobody who could tell is present
+    Unknown,  ///< No responding observer can report on the member.
     Alive,
     Suspect,
     Dead,
     Left,
 };
-/// "unknown", "alive", "suspect", "dead", "left".
+/// Returns "unknown", "alive", "suspect", "dead" or "left".
 const char* verdictName(Verdict verdict);
 
-/// All that counts for a verdict. Only the present are heard: what somebody said before it fell
-/// silent is history.
+/// The inputs for one member's verdict. Only responding observers count, so stale views have no
+/// influence.
 struct StateVotes {
     Tally tally;
-    /// The member has answered us in this round, in whatever way.
+    /// True if the member has responded in this round over any transport.
     bool responds = false;
-    /// It answers and calls itself left.
+    /// True if the member's own view lists it as left.
     bool reportsSelfAsLeft = false;
-    /// It came a moment ago: who does not list it has not heard of it yet.
+    /// True if the member has just joined, so observers that do not list it are ignored.
     bool isRecentJoin = false;
-    /// It left, and is at no higher incarnation since: whoever holds it otherwise is behind.
+    /// True if the member left and has no higher incarnation since. Any other reported state is
+    /// then outdated.
     bool hasLeft = false;
-    /// Serf's own list, which outlives memberlist's table: present agents that say so.
+    /// Number of responding agents whose Serf list has the member as failed or left. Serf keeps
+    /// entries longer than memberlist does.
     std::uint32_t serfFailed = 0;
     std::uint32_t serfLeft = 0;
-    /// The verdict before, when there was one.
+    /// The previous verdict, if any.
     std::optional<Verdict> previous = {};
-    /// Its witnesses have contradicted each other for longer than news travels.
+    /// True if the observers have disagreed for longer than propagation takes.
     bool contradicted = false;
 };
 
 struct NodeVerdict {
     Verdict verdict = Verdict::Unknown;
-    /// Witnesses go on seeing it differently.
+    /// True if the observers persistently disagree about the member.
     bool disputed = false;
-    /// Alive by the word of others alone: it did not answer us.
+    /// True if the member is alive only according to its peers and has not responded itself.
     bool indirect = false;
 
     bool operator==(const NodeVerdict&) const = default;
 };
 
-/// The one rule by which a member is called alive, suspect, dead or left, in tables, counters,
-/// matrices, labs and scripts. The first that holds:
-/// 1. Nobody is present who could tell: unknown, or left if it was.
-/// 2. It answers us: alive, and disputed when others have denied it for long. It is left when it
-///    says so itself and nobody holds it alive.
-/// 3. A lone voice against three or more that agree is set aside. Then: nobody holds it alive, and
-///    some heard its goodbye, or Serf did: left. All say alive: alive, unread. None alive and some
-///    suspect: suspect. None alive or suspect: dead. Else the verdict before, disputed once that
-///    has lasted.
+/// Computes a member's verdict. All views, counters, labs and scripts use this function. The first
+/// matching rule applies:
+/// 1. Without any responding observer, the verdict is unknown, or left if the member had left.
+/// 2. A responding member is alive, and disputed if peers persistently disagree. It is left if it
+///    reports itself as left and no peer reports it alive.
+/// 3. A single outlier against three or more agreeing observers is ignored. The member is then left
+///    if no observer reports it alive and an observer or Serf saw it leave. It is alive (indirect)
+///    if all report it alive, suspect if none report alive and some suspect, and dead if none
+///    report alive or suspect. Otherwise the previous verdict stays, and becomes disputed if the
+///    conflict persists.
 NodeVerdict computeVerdict(const StateVotes& votes);
 
-/// Whether some hold the member alive and others do not, lone voices aside.
+/// Returns true if the member is alive for some observers and gone for the rest, ignoring a single
+/// outlier.
 bool hasConflict(const Tally& tally, bool responds);
 
 }  // namespace swimscope::diagnosis

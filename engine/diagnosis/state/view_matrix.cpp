@@ -13,7 +13,8 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Where observers hold more kinds of metadata of one member than these, the later ones are other.
+/// Maximum number of metadata variants counted per member. Further variants are treated as
+/// minorities.
 constexpr std::size_t kMaxMetadataGroups = 32;
 
 bool sameEntry(const poller::ViewRow& a, const poller::ViewRow& b) {
@@ -32,12 +33,13 @@ bool isNewer(const poller::ViewRow& row, const poller::ViewRow& than) {
             than.state != poller::ReportedState::Alive);
 }
 
-/// Both are in the order of names; records are shared, so most names need no comparison.
+/// Compares the identity pointers first. Identities are shared, so most names need no string
+/// comparison.
 bool sameName(const poller::ViewRow& a, const poller::ViewRow& b) {
     return a.identity == b.identity || a.name() == b.name();
 }
 
-/// Most answers of a quiet cluster are those of the round before.
+/// Returns true if two views are equal, which is the usual case between rounds in an idle cluster.
 bool sameContents(const poller::MemberView& a, const poller::MemberView& b) {
     return a.partial == b.partial && a.rows == b.rows;
 }
@@ -146,7 +148,7 @@ void ViewMatrix::fillColumn(Column& column, const std::string& observer,
     std::vector<Id> ids;
     ids.reserve(view.rows.size());
     if (view.rows.size() > 2 * m_names->byId.size()) {
-        // Few new ones come one by one, and room grows by factors.
+        // Reserve only for a large batch. For a few new members, geometric growth is cheaper.
         m_names.edit().byId.reserve(m_names->byId.size() + view.rows.size());
         m_names.edit().order.reserve(m_names->byId.capacity());
         slots.reserve(m_names->byId.capacity());
@@ -290,7 +292,7 @@ void ViewMatrix::removeMembers(const std::vector<std::string>& members) {
                         [id](const Column& column) { return column.slot(id).row != 0; })) {
             continue;
         }
-        // Nothing that was known of the number's last owner may be told of the next one.
+        // Clear the slots, so the next member with this Id does not inherit them.
         for (Column& column : m_columns) {
             if (id < column.slotSpan.size()) {
                 std::vector<Slot> slots = *column.slots;
@@ -336,7 +338,7 @@ ViewMatrix::Id ViewMatrix::allocateId(wire::IdentityRef named) {
     return id;
 }
 
-/// Those that are new stand behind the others, in order, as their table had them.
+/// Merges the new names, which were appended in the order of their view, into the sorted names.
 void ViewMatrix::sortNames() {
     if (m_names->sorted == m_names->order.size()) {
         return;
@@ -472,8 +474,8 @@ const ViewMatrix::Summary& ViewMatrix::computeSummary(Id id) const {
                  !lastLive->identity->address().isSameAddress(row->identity->address()));
             lastLive = row;
         }
-        // With more than two incarnations about, later ones are compared with the newest only: the
-        // question is whether to look closer, and equal records are one object in the usual case.
+        // With more than two incarnations, entries are compared only with the newest so far. The
+        // flag merely triggers a closer check, and equal identities are usually the same object.
         if (first && first->incarnation == row->incarnation && first->identity != row->identity &&
             !sameMetadata(first->identity->meta(), row->identity->meta())) {
             summary.metadataDiffers = true;

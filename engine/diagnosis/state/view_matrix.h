@@ -16,40 +16,42 @@
 
 namespace swimscope::diagnosis {
 
-/// One observer's word about one member.
+/// The state that one observer reports for one member.
 struct ViewCell {
     poller::ReportedState state = poller::ReportedState::Unknown;
     std::uint32_t incarnation = 0;
-    /// False: the observer does not list this member.
+    /// False if the observer does not list the member.
     bool listed = false;
-    /// The observer said otherwise in its table before.
+    /// True if the entry differs from the observer's previous member list.
     bool changed = false;
-    /// The metadata is not what most observers hold at the same incarnation.
+    /// True if the metadata differs from what most observers report at the same incarnation.
     bool hasMinorityMeta = false;
-    /// When the first of the observer's tables in a row that say this was read: now less this is
-    /// the age of the opinion, as far as we can know it.
+    /// When the observer was first seen to report this entry without a later change.
     base::Instant since{};
-    /// The first of all its tables said so.
+    /// True if the observer's first member list already had this entry, so it may be older than
+    /// `since`.
     bool sinceIsUpperBound = false;
 };
 
-/// How the present observers hold a member, its own word aside.
+/// Counts the states that the responding observers report for a member, excluding the member's own
+/// view.
 struct Tally {
     std::uint32_t alive = 0;
     std::uint32_t suspect = 0;
     std::uint32_t dead = 0;
     std::uint32_t left = 0;
-    /// Whole tables that do not list it.
+    /// Number of complete member lists that do not include the member.
     std::uint32_t absent = 0;
 
     std::uint32_t listed() const { return alive + suspect + dead + left; }
     std::uint32_t all() const { return listed() + absent; }
-    /// Who would still probe it.
+    /// Returns the number of observers that report the member alive or suspect, and so still probe
+    /// it.
     std::uint32_t liveCount() const { return alive + suspect; }
     bool operator==(const Tally&) const = default;
 };
 
-/// The names of a table's members, in their order. Valid until the table changes.
+/// A sorted range over the member names of a ViewMatrix. Valid until the matrix changes.
 class MemberNames {
 public:
     class Iterator {
@@ -71,7 +73,8 @@ public:
         : m_byId(byId), m_order(order) {}
     std::size_t size() const { return m_order.size(); }
     std::string_view operator[](std::size_t member) const { return source(member)->name(); }
-    /// The identity that brought the name; the member may have another one by now.
+    /// Returns the identity from which the name was taken. The member's current identity may be
+    /// newer.
     const wire::IdentityRef& source(std::size_t member) const { return m_byId[m_order[member]]; }
     Iterator begin() const { return {m_byId, m_order.data()}; }
     Iterator end() const { return {m_byId, m_order.data() + m_order.size()}; }
@@ -81,25 +84,24 @@ private:
     std::span<const std::uint32_t> m_order;
 };
 
-/// Who says what of whom: the last table of every observer, side by side. Rows are members,
-/// columns observers, both by name, bytewise; an answer that nobody could name stands under the
-/// address that was asked.
+/// Holds the latest member view of every observer. Rows are members and columns are observers, both
+/// sorted bytewise by name. An unidentified observer is listed under the polled address.
 ///
-/// Two tables of one observer are in the order of names, so one walk finds what came, went and
-/// changed, and only that is counted again. Copies share names and columns: one thread may go on
-/// filling a table while another reads its copy. It is one class because names, columns and counts
-/// change together, with each table that comes in.
+/// Views are sorted by name, so one pass finds the added, removed and changed entries, and only
+/// those are recounted. Copies share names and columns, so one thread can update a matrix while
+/// another reads a copy. Kept as one class because names, columns and counts change together with
+/// each new view.
 class ViewMatrix {
 private:
-    /// Members keep their number while they have a row.
+    /// Identifies a member for as long as it has a row.
     using Id = std::uint32_t;
-    /// A column, or a number of columns.
+    /// A column index or a number of columns.
     using ColumnIndex = std::uint16_t;
     static constexpr ColumnIndex kNoColumn = 0xffff;
     static constexpr int kRowBits = 19;
     static constexpr int kStampBits = 41;
     struct Slot {
-        /// Index in the view's rows and one; 0 is not listed.
+        /// Index into the view's rows plus one, or 0 if the member is not listed.
         std::uint64_t row : kRowBits = 0;
         std::uint64_t state : 3 = 0;
         std::uint64_t changed : 1 = 0;
@@ -109,17 +111,18 @@ private:
     static_assert(sizeof(Slot) == 8);
 
 public:
-    /// What one observer says, for whoever goes through all members. Valid until the table changes.
+    /// Gives fast access to one observer's column, for loops over many members. Valid until the
+    /// matrix changes.
     class ColumnReader {
     public:
-        /// As ViewCell::state; nothing when it is not listed.
+        /// Returns the reported state of `member`, or nullopt if it is not listed.
         std::optional<poller::ReportedState> state(std::size_t member) const {
             const Id id = m_order[member];
             return id < m_states.size() && m_states[id] != 0
                        ? std::optional(static_cast<poller::ReportedState>(m_states[id] - 1))
                        : std::nullopt;
         }
-        /// As ViewCell::since.
+        /// See ViewCell::since.
         base::Instant since(std::size_t member) const {
             const Id id = m_order[member];
             const Slot slot = id < m_slots.size() ? m_slots[id] : Slot{};
@@ -143,24 +146,24 @@ public:
 
     ViewMatrix();
 
-    /// Takes the place of the observer's table before; members that are new get a row. A partial
-    /// table with fewer rows than the one before is left out, and so is an observer beyond
-    /// kMaxObservers; false then.
+    /// Replaces the observer's previous view and adds rows for new members. Returns false and
+    /// ignores the view if it is partial and smaller than the previous one, or if kMaxObservers
+    /// would be exceeded.
     bool updateView(poller::MemberViewRef view);
-    /// Only the present are counted in tallies; whoever answers is.
+    /// Sets whether the observer counts in tallies. updateView() marks an observer as responding.
     void setResponding(std::size_t observer, bool responding);
-    /// A row for a member that no table may list.
+    /// Adds a row for `member`, even if no observer lists it.
     void addMember(const std::string& member);
-    /// Members whose rows are wanted no more: those that nobody lists are gone then.
+    /// Removes the rows of `members`, except for those that an observer still lists.
     void removeMembers(const std::vector<std::string>& members);
-    /// An observer whose table is not wanted any more.
+    /// Removes the observer's column.
     void removeObserver(std::string_view observer);
 
     MemberNames members() const { return {m_names->byId.data(), m_names->order}; }
     const std::vector<std::string>& observers() const { return m_observers; }
     std::optional<std::size_t> findMember(std::string_view name) const;
     std::optional<std::size_t> findObserver(std::string_view name) const;
-    /// The column of a member that is an observer too: findObserver() of its name.
+    /// Returns the member's own column if the member is also an observer.
     std::optional<std::size_t> selfColumn(std::size_t member) const {
         const ColumnIndex column = summary(member).selfColumn;
         return column == kNoColumn ? std::nullopt : std::optional<std::size_t>(column);
@@ -168,59 +171,63 @@ public:
     bool isResponding(std::size_t observer) const { return m_columns[observer].responding; }
     std::size_t responderCount() const { return m_responderCount; }
 
-    /// Grows whenever a row, a word about a member, or who is present is another one.
+    /// Returns a counter that increases whenever a row, an entry or the set of responding observers
+    /// changes.
     std::uint64_t revision() const { return m_revision; }
 
-    /// The table behind a column.
+    /// Returns the member view stored in a column.
     const poller::MemberViewRef& view(std::size_t observer) const {
         return m_columns[observer].view;
     }
     ViewCell cell(std::size_t member, std::size_t observer) const;
-    /// The row behind an opinion; nothing when it is not listed. Cheaper than cell().
+    /// Returns the observer's entry for `member`, or null if it is not listed. Cheaper than cell().
     const poller::ViewRow* row(std::size_t member, std::size_t observer) const;
     ColumnReader columnReader(std::size_t observer) const {
         const Column& column = m_columns[observer];
         return {m_names->order, *column.states, column.slotSpan, m_epoch.value_or(base::Instant{}),
                 column.first};
     }
-    /// As ViewCell::changed and ViewCell::since.
+    /// See ViewCell::changed and ViewCell::since.
     bool changed(std::size_t member, std::size_t observer) const;
     base::Instant since(std::size_t member, std::size_t observer) const {
         return columnReader(observer).since(member);
     }
 
     Tally tally(std::size_t member) const;
-    /// What is said of the member at the highest incarnation that anybody holds; an observer that
-    /// holds it alive goes first. Nothing when nobody lists it.
+    /// Returns the entry with the highest incarnation, preferring an alive one. Returns null if no
+    /// observer lists the member.
     const poller::ViewRow* newest(std::size_t member) const {
         const ColumnIndex column = summary(member).newestColumn;
         return column == kNoColumn ? nullptr : row(member, column);
     }
-    /// Two observers hold the same incarnation of this member with different metadata.
+    /// Returns true if two observers report different metadata for the same incarnation of
+    /// `member`.
     bool metadataDiffers(std::size_t member) const { return summary(member).metadataDiffers; }
-    /// Two observers that do not hold this member dead or left give it different addresses.
+    /// Returns true if two observers that do not report `member` as dead or left have different
+    /// addresses for it.
     bool addressDiffers(std::size_t member) const { return summary(member).addressDiffers; }
-    /// The members of whom either is so, in order.
+    /// Returns the sorted rows for which metadataDiffers() or addressDiffers() is true.
     std::vector<std::size_t> differingMembers() const;
-    /// Looks at every row that waits to be looked at: afterwards const calls change nothing inside,
-    /// so that a copy may be read by several threads.
+    /// Computes all lazily cached summaries. Afterward, const methods do not modify the object, so
+    /// several threads can read a copy.
     void computeSummaries() const;
 
 private:
     struct Column {
         poller::MemberViewRef view;
-        /// When the first one was read.
+        /// When the observer's first view was received.
         base::Instant first{};
         bool responding = false;
-        /// Some rows of `view` are not as they were in the one before.
+        /// True if some entries of `view` differ from the previous view.
         bool changed = false;
-        /// Ids by row, and slots by Id; what lies beyond is not listed. Shared with copies.
+        /// The Id of each view row, and the slot of each Id. Ids beyond the end are not listed.
+        /// Shared between copies.
         std::shared_ptr<const std::vector<Id>> ids;
         std::shared_ptr<const std::vector<Slot>> slots;
-        /// What `slots` holds, without the way there.
+        /// A span over `slots` that saves one indirection.
         std::span<const Slot> slotSpan;
-        /// The beliefs of `slots` and one, 0 is not listed: a thousand tables side by side are a
-        /// megabyte, which is read in no time.
+        /// The state of each slot plus one, or 0 if not listed. At one byte per entry, even a
+        /// thousand views can be scanned quickly.
         std::shared_ptr<const std::vector<std::uint8_t>> states;
 
         Slot slot(Id id) const { return id < slotSpan.size() ? slotSpan[id] : Slot{}; }
@@ -229,7 +236,8 @@ private:
     struct Names {
         std::vector<wire::IdentityRef> byId;
         std::vector<Id> free;
-        /// In the order of names; while a table comes in, only the first `sorted` of them.
+        /// Ids sorted by name. While a view is being added, only the first `sorted` entries are in
+        /// order.
         std::vector<Id> order;
         std::size_t sorted = 0;
     };
@@ -238,10 +246,11 @@ private:
         ColumnIndex suspect = 0;
         ColumnIndex dead = 0;
         ColumnIndex left = 0;
-        /// Present observers with whole tables that list it, itself aside.
+        /// Number of responding observers with a complete view that list the member, excluding the
+        /// member itself.
         ColumnIndex completeViews = 0;
     };
-    /// What takes a look at all columns, kept until a word about the member changes.
+    /// Per-member results of a scan over all columns, cached until an entry for the member changes.
     struct Summary {
         ColumnIndex newestColumn = kNoColumn;
         ColumnIndex selfColumn = kNoColumn;
@@ -249,19 +258,22 @@ private:
         bool addressDiffers : 1 = false;
         bool known : 1 = false;
     };
-    /// The metadata that most hold, by incarnation; of ties each.
+    /// The most common metadata for each incarnation, including all ties.
     using CommonMeta = std::vector<std::pair<std::uint32_t, wire::IdentityRef>>;
 
-    /// The column of this observer came (`by` 1) or went (-1), and those behind it move.
+    /// Shifts the cached column indexes after the observer's column was inserted (`by` is 1) or
+    /// removed (`by` is -1).
     void moveColumns(std::string_view observer, std::size_t from, int by);
     void invalidateSummary(Id id);
-    /// `from` is where the names begin that may be it: whoever asks for several asks in order.
+    /// Returns the Id for a name, adding it if needed. The search starts at `from` and advances it,
+    /// so names must be looked up in sorted order.
     Id findOrAddId(const wire::IdentityRef& identity, std::size_t& from);
     Id allocateId(wire::IdentityRef named);
     void sortNames();
     std::size_t findOrAddColumn(const std::string& observer, base::Instant first);
     void fillColumn(Column& column, const std::string& observer, const poller::MemberView& view);
-    /// `whole`: the table that lists it is no partial one; `by` is 1 or -1.
+    /// Adds (`by` is 1) or subtracts (`by` is -1) an entry in the member's counts. `isComplete` is
+    /// false for a partial view.
     void adjustCounts(const std::string& observer, Id id, const poller::ViewRow& row,
                       bool isComplete, int by);
     std::uint64_t toStamp(base::Instant instant) const;
@@ -280,24 +292,26 @@ private:
     std::vector<Column> m_columns;
     std::size_t m_responderCount = 0;
     std::size_t m_completeViewCount = 0;
-    // By Id.
+    // Indexed by Id.
     base::CowArray<Count> m_counts;
     mutable base::CowArray<Summary> m_summaries;
-    /// Only where the metadata differs.
+    /// Has entries only for members whose metadata differs between observers.
     mutable std::map<Id, CommonMeta> m_commonMeta;
-    /// Whose known summary says that metadata or addresses differ.
+    /// Members whose cached summary shows differing metadata or addresses.
     mutable std::set<Id> m_differing;
-    /// All summaries are known.
+    /// True if all summaries are cached.
     mutable bool m_summariesComplete = false;
 };
 
-/// The same metadata, or the same tags in another order: Go writes maps in any order.
+/// Returns true if the metadata is identical or has the same tags in a different order. Go encodes
+/// maps in random order.
 bool sameMetadata(base::BytesView a, base::BytesView b);
-/// Under which name an answer stands: its observer's, or the address that was asked.
+/// Returns the column name for a view: the observer's name, or the polled address if the observer
+/// is unidentified.
 std::string observerKey(const poller::MemberView& view);
 
-/// By its own table, the last one that was read. Half a minute after a goodbye, a node that goes on
-/// running forgets itself too (protocol.md 5.7).
+/// Returns true if the member's own latest view lists it as left or omits it. A node that keeps
+/// running reaps its own entry 30 seconds after leaving (protocol.md 5.7).
 bool reportsSelfAsLeft(const ViewMatrix& matrix, std::size_t member);
 
 }  // namespace swimscope::diagnosis

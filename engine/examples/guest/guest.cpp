@@ -1,4 +1,4 @@
-// A member of a gossip cluster on Swimscope's library: guest [NAME], until Ctrl+C.
+// Usage: guest [NAME]. Joins a gossip cluster with the Swimscope library and runs until Ctrl+C.
 #include <csignal>
 #include <iostream>
 #include <random>

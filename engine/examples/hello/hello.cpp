@@ -1,4 +1,5 @@
-// hello NAME IP:PORT [SEED ...]: a member that greets the others, until SIGINT or SIGTERM.
+// Usage: hello NAME IP:PORT [SEED ...]. Sends a greeting to each member that joins. Runs until
+// SIGINT or SIGTERM.
 #include <csignal>
 #include <iostream>
 

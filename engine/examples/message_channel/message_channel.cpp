@@ -1,8 +1,9 @@
-// message_channel NAME IP:PORT [SEED ...]: each line on standard input is published to all members.
+// Usage: message_channel NAME IP:PORT [SEED ...]. Publishes each line of standard input to all
+// members.
 //
-// Alertmanager's rule: what fits half a packet is gossiped, and whoever hears it for the first time
-// gossips it on; the rest goes to every member by stream, one message after the other, through a
-// queue that drops and counts what it cannot hold.
+// Follows Alertmanager's design: messages of up to half a packet are gossiped and rebroadcast on
+// first receipt. Larger messages are sent to each member over TCP, one at a time, through a bounded
+// queue that counts dropped messages.
 #include <csignal>
 #include <deque>
 #include <iostream>
@@ -63,7 +64,7 @@ private:
         sendNext();
     }
 
-    /// False when the same bytes were seen before.
+    /// Records a message. Returns false if it is a duplicate.
     bool remember(const std::string& message) {
         if (!m_seen.insert(message).second) {
             return false;
@@ -84,7 +85,7 @@ private:
     std::deque<std::string> m_inOrder;
 };
 
-/// Publishes the lines that have come; false at the end of the input.
+/// Publishes the complete lines read from standard input. Returns false at end of input.
 bool publishInput(Channel& channel, std::string& unread) {
     char buffer[65536];
     const ssize_t size = ::read(STDIN_FILENO, buffer, sizeof buffer);

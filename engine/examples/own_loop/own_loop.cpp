@@ -1,6 +1,6 @@
-// own_loop NAME IP:PORT [SEED ...]: a server with an epoll loop of its own, which became a member.
+// Usage: own_loop NAME IP:PORT [SEED ...]. Integrates a cluster node into an existing epoll loop.
 //
-// Whoever connects to TCP port PORT + 1 is told who else is alive.
+// Clients that connect to TCP port PORT + 1 receive the list of live members.
 #include <csignal>
 #include <iostream>
 

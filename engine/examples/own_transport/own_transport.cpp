@@ -1,8 +1,8 @@
-// own_transport [SEED]: members on a network that is no socket, but memory in virtual time.
+// Usage: own_transport [SEED]. Runs nodes on an in-memory network in virtual time.
 //
-// Whoever carries datagrams and streams some other way does what MemoryNetwork does: it gives a
-// member what came in, and performs the actions that the member asks for (swimscope/machine). Here
-// it serves to try how long a cluster takes to notice a fault, with no real time spent.
+// A custom transport works like MemoryNetwork: it passes incoming data to the node and performs the
+// actions that the node requests (swimscope/io). This example measures how long a cluster takes to
+// detect a failure, without waiting in real time.
 #include <cstdlib>
 #include <iostream>
 #include <memory>
@@ -15,7 +15,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// One member with what it says about itself.
+/// One node and the delegate that supplies its metadata.
 class Host final : swim::Delegate {
 public:
     Host(io::MemoryNetwork& network, int number, std::uint64_t seed)

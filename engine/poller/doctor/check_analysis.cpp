@@ -13,7 +13,7 @@ namespace swimscope::poller {
 
 namespace {
 
-/// 0a, four bytes of length, the version of the block (protocol.md 2.4).
+/// Type byte 0x0a, four length bytes and the encryption version (protocol.md 2.4).
 constexpr std::size_t kEncryptedHeaderSize = 6;
 
 bool startsWith(base::BytesView bytes, std::string_view text) {
@@ -25,13 +25,14 @@ bool isHttp(base::BytesView head) {
            startsWith(head, "<!DOCTYPE") || startsWith(head, "<!doctype");
 }
 
-/// A SETTINGS frame of stream 0, with which every HTTP/2 server begins (RFC 9113 section 6.5).
+/// Detects a SETTINGS frame on stream 0, which every HTTP/2 server sends first (RFC 9113 section
+/// 6.5).
 bool isHttp2(base::BytesView head) {
     return head.size() >= 9 && head[0] == 0 && head[3] == 4 && head[4] <= 1 && head[5] == 0 &&
            head[6] == 0 && head[7] == 0 && head[8] == 0;
 }
 
-/// A record of TLS: alert or handshake, version 3.x.
+/// Detects a TLS alert or handshake record of version 3.x.
 bool isTls(base::BytesView head) {
     return head.size() >= 2 && (head[0] == 0x15 || head[0] == 0x16) && head[1] == 0x03;
 }
@@ -59,7 +60,7 @@ bool isText(base::BytesView head) {
     return head.size() >= 3 && std::all_of(head.begin(), head.end(), readable);
 }
 
-/// The text of an error message that came in the clear.
+/// Returns the text of an unencrypted memberlist error message, or an empty string.
 std::string parsePlaintextError(base::BytesView head) {
     const wire::Security plain;
     wire::StreamDecoder decoder(plain, wire::StreamDecoder::Role::Dialer);
@@ -165,7 +166,7 @@ bool needsPingResults(const EndpointCheckResult& result) {
     switch (first->reply) {
         case CheckReply::NotConnected:
         case CheckReply::Closed:
-            // Whether anybody is there at all, for which one ping is enough.
+            // One ping is enough to determine whether a node is running at the address.
             return result.unnamedPing.sent < 2;
         case CheckReply::Unresponsive:
         case CheckReply::MemberList:
@@ -177,7 +178,8 @@ bool needsPingResults(const EndpointCheckResult& result) {
 
 namespace {
 
-/// The first of these that was not tried, until one of them is understood.
+/// Returns the first of `kinds` that has not been tried. Returns nullopt once one of them has
+/// produced a response.
 std::optional<CheckRequest> firstUntried(const EndpointCheckResult& result,
                                          std::span<const CheckKind> kinds) {
     for (const CheckKind kind : kinds) {
@@ -195,7 +197,8 @@ std::optional<CheckRequest> firstUntried(const EndpointCheckResult& result,
     return std::nullopt;
 }
 
-/// Who answers datagrams has our label and speaks memberlist, so only its streams are in question.
+/// Chooses the next request after the peer closed the connection. A UDP ack already proves the
+/// protocol and label, so in that case only a TCP ping is tried.
 std::optional<CheckRequest> nextAfterClosed(const EndpointCheckResult& result) {
     constexpr std::array kFallbacks{CheckKind::Ping, CheckKind::Unlabeled, CheckKind::PartialLabel,
                                     CheckKind::Dskit, CheckKind::TlsHello};
@@ -223,7 +226,8 @@ CheckRequest makeNamedPing(const std::string& name) {
     return {CheckKind::NamedPing, name};
 }
 
-/// Whatever came back: a server may answer a ping with anything.
+/// Counts the TCP pings sent for `name` regardless of the response, because an arbitrary server may
+/// reply with anything.
 std::size_t namedPingCount(const EndpointCheckResult& result, const std::string& name) {
     return static_cast<std::size_t>(std::count_if(
         result.responses.begin(), result.responses.end(), [&name](const CheckResponse& response) {
@@ -232,7 +236,8 @@ std::size_t namedPingCount(const EndpointCheckResult& result, const std::string&
         }));
 }
 
-/// Somebody answers where the table places another one: does that one live at its address?
+/// Detects swapped addresses. If node `name` responds at another node's listed address, returns a
+/// ping for that other node at the listed address of `name`.
 std::optional<CheckRequest> swappedAddressCheck(const EndpointCheckResult& result,
                                                 const std::string& name) {
     const auto home = std::find_if(result.members.begin(), result.members.end(),
@@ -248,8 +253,8 @@ std::optional<CheckRequest> swappedAddressCheck(const EndpointCheckResult& resul
     return request;
 }
 
-/// Who lives there is asked for until somebody answers: the expected one, whom the table places
-/// there, and in a small cluster everybody.
+/// Returns a ping for the next candidate name: the expected node, then the nodes listed at the
+/// address or, in a small cluster, all nodes.
 std::optional<CheckRequest> nextNameGuess(const EndpointCheckResult& result) {
     if (!result.expectedName.empty() && namedPingCount(result, result.expectedName) == 0) {
         return makeNamedPing(result.expectedName);
@@ -261,13 +266,13 @@ std::optional<CheckRequest> nextNameGuess(const EndpointCheckResult& result) {
             return makeNamedPing(entry.name);
         }
     }
-    // Nobody of them all: whether anybody answers at all tells why.
+    // No name matched. An unnamed ping shows whether the endpoint acks pings at all.
     return tryAllNames && result.find(CheckKind::Ping) == nullptr
                ? std::optional(CheckRequest{CheckKind::Ping})
                : std::nullopt;
 }
 
-/// The table places it at the address that was dialled.
+/// Returns true if the member list shows `name` at the dialed address.
 bool isListedAtAddress(const EndpointCheckResult& result, const std::string& name) {
     return std::find(result.namesAtAddress.begin(), result.namesAtAddress.end(), name) !=
            result.namesAtAddress.end();
@@ -289,7 +294,7 @@ std::optional<CheckRequest> nextAfterMemberList(const EndpointCheckResult& resul
     if (!result.namesAtAddress.empty() && !isListedAtAddress(result, lookup.name)) {
         return swappedAddressCheck(result, lookup.name);
     }
-    // An address that nobody advertises, or two do, may lead to another member each time.
+    // An address advertised by no node or by several nodes may route to a different node each time.
     const bool ambiguous = result.namesAtAddress.size() != 1 && result.liveCount > 1;
     return ambiguous && namedPingCount(result, lookup.name) < kMaxRepeatedPings
                ? std::optional(makeNamedPing(lookup.name))

@@ -9,35 +9,37 @@
 #include "engine/poller/doctor/endpoint_check_result.h"
 #include "engine/wire/stream_codec.h"
 
-/// What a doctor makes of raw reactions, and what it tries next: nothing here sends or waits.
+/// Pure functions that classify endpoint check responses and choose the next request. They perform
+/// no I/O.
 namespace swimscope::poller {
 
-/// One stream from dialling to its end.
+/// Unclassified record of one TCP connection, from connect to close.
 struct RawCheckResponse {
     enum class End : std::uint8_t { NotOpened, TimedOut, Closed, Done, Faulted };
     End end = End::NotOpened;
-    /// Why a connection did not come about.
+    /// Cause of the failure if the connection could not be established.
     io::Failure failure = io::Failure::Other;
-    /// The network's words, where it had any.
+    /// Network or decoder error text, if any.
     base::LocalizedText reason;
-    /// The beginning of what came.
+    /// The first bytes received.
     base::Bytes head;
     std::size_t received = 0;
     base::Duration elapsed{};
-    /// After Faulted, and where the peer closed in the middle.
+    /// Decoder fault. Set after End::Faulted or if the peer closed in the middle of a message.
     std::optional<wire::StreamFault> fault;
     bool hasKey = false;
-    /// More was said after it had kept silent.
+    /// True if follow-up bytes were sent because the peer did not respond.
     bool followUpSent = false;
 };
 
-/// Judges bytes and ends; `done` is the message when the end is Done.
+/// Classifies a response by its bytes and by how the connection ended. `done` is the decoded
+/// message if the end is End::Done.
 CheckResponse classifyResponse(CheckRequest request, const RawCheckResponse& raw,
                                const wire::StreamMessage* done);
 
-/// The experiment that would tell more; nothing when the chart says enough.
+/// Returns the next request to try, or nullopt if the result is already conclusive.
 std::optional<CheckRequest> nextCheckRequest(const EndpointCheckResult& result);
-/// Whether the pings have a say in the diagnosis: without them it would be worth less.
+/// Returns true if the diagnosis depends on the UDP pings, so the check must wait for them.
 bool needsPingResults(const EndpointCheckResult& result);
 
 }  // namespace swimscope::poller

@@ -11,17 +11,18 @@ namespace swimscope::poller {
 namespace {
 
 constexpr std::size_t kPingTries = 3;
-/// With the number of the request behind it: for whom the contact's pings to us are.
+/// Prefix of the target name in reverse probes. The request's sequence number is appended.
 constexpr const char* kReverseProbePrefix = "swimscope-back-";
-/// How long a stream is read on after it is known not to be memberlist's: to see what it says.
+/// How long to keep reading from a non-memberlist peer in order to capture its response.
 constexpr base::Duration kDrainTime = std::chrono::milliseconds(200);
-/// How long half a label stands alone. Whoever knows no labels has closed by then.
+/// Delay before the rest of a partial label is sent. A node without label support closes the
+/// connection within this time.
 constexpr base::Duration kPartialLabelDelay = std::chrono::milliseconds(500);
 
-/// Ours with this key first.
+/// Returns a copy of `security` with `primary` as the primary key.
 wire::Security withPrimaryKey(const wire::Security& security, base::BytesView primary) {
     wire::Security copy;
-    // The keys come from a ring: they make one again.
+    // Cannot fail, because the keys come from a valid keyring.
     if (auto ring = wire::Keyring::create(security.keyring.keys(), primary)) {
         copy.keyring = std::move(*ring);
     }
@@ -119,7 +120,7 @@ void EndpointCheck::startPings(base::Instant now) {
     m_named = {};
     m_reverse = {};
     sendPing(now, m_unnamed, m_result.unnamedPing);
-    // An address of the other family is no way back, and says nothing about one.
+    // A reverse probe across address families would always fail, so it is skipped.
     const PollerOptions& options = m_context.options;
     if (m_result.reversePingRequested && options.self &&
         options.selfFor(m_result.address).ip.isV4() == m_result.address.ip.isV4()) {
@@ -207,7 +208,7 @@ bool EndpointCheck::handleSendError(base::Instant now, const base::Endpoint& to,
         return false;
     }
     m_result.unnamedPing.sendError = error;
-    // What this computer refuses to send once it refuses again.
+    // A retry would fail with the same local send error.
     m_unnamed.done = true;
     m_named.done = true;
     m_reverse.done = true;
@@ -359,7 +360,8 @@ void EndpointCheck::finishRequest(base::Instant now, RawCheckResponse::End end) 
         open(now, CheckRequest{});
         return;
     }
-    // Whoever needs a name in every ping answers to the one that its table gives it.
+    // Some nodes only ack named pings, so also ping the name that the member list shows at this
+    // address.
     if (!m_result.namesAtAddress.empty() && m_result.expectedName.empty() &&
         m_named.seqNos.empty()) {
         m_result.pingedName = m_result.namesAtAddress.front();
@@ -398,7 +400,8 @@ void EndpointCheck::readMemberList(const wire::PushPull& table) {
     m_result.memberList = std::move(rows);
 }
 
-/// Whoever is placed at the dialled address or expected there comes first and is never left out.
+/// Records a live node. The expected node and nodes at the dialed address go first and are exempt
+/// from kMaxNameGuesses.
 void EndpointCheck::addLiveMember(ListedMember member) {
     ++m_result.liveCount;
     const bool atAddress = member.address.isSameAddress(m_result.address);
@@ -464,7 +467,7 @@ void EndpointCheck::sendFollowUp(base::Instant now) {
     if (m_connection->request.kind == CheckKind::PartialLabel) {
         m_context.sender.labelSuffix(m_connection->id);
     } else {
-        // A server that reads lines still waits for the end of the first.
+        // A line-based server does not respond until it receives a line terminator.
         m_context.sender.lineTerminators(m_connection->id);
     }
 }

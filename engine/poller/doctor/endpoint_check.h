@@ -12,18 +12,18 @@
 
 namespace swimscope::poller {
 
-/// One contact on the doctor's table: experiments on streams, one after the other as
-/// nextCheckRequest() wants them, and pings beside them. Takes about Options::streamTimeout at the
-/// worst, and one round trip where everything is well.
+/// Checks one endpoint by sending the TCP requests chosen by nextCheckRequest() in sequence, with
+/// UDP pings in parallel. Takes one round trip for a healthy node and about
+/// PollerOptions::streamTimeout in the worst case.
 class EndpointCheck {
 public:
     EndpointCheck(PollerContext& context, const CheckEndpoint& command);
 
     void begin(base::Instant now);
-    /// Closes what is open.
+    /// Closes the open connection and ends the check.
     void cancel();
 
-    /// True when it was meant for this one.
+    /// The input handlers return true if the input belongs to this check.
     bool handlePing(base::Instant now, const wire::Ping& handlePing);
     bool handleAck(base::Instant now, const wire::Ack& handleAck);
     bool handleSendError(base::Instant now, const base::Endpoint& to,
@@ -46,11 +46,11 @@ private:
         io::ExchangeId id;
         CheckRequest request;
         bool open = false;
-        /// The codec is done with it, one way or the other.
+        /// True once the decoder has finished or failed.
         bool decoderDone = false;
         base::Instant startedAt{};
         base::Instant due{};
-        /// Nobody may take longer, drop by drop.
+        /// Overall deadline, which also applies to a peer that trickles data.
         base::Instant hardDeadline{};
         RawCheckResponse raw;
         std::unique_ptr<wire::StreamDecoder> decoder;
@@ -59,7 +59,7 @@ private:
         std::vector<std::uint32_t> seqNos;
         std::vector<base::Instant> sentAt;
         std::string name;
-        /// Asks the contact to ping us instead.
+        /// Sends reverse probe requests instead of direct pings.
         bool reverse = false;
         base::Instant due{};
         bool done = true;
@@ -75,18 +75,20 @@ private:
                      std::uint32_t seqNo);
     void open(base::Instant now, CheckRequest request);
     void sendRequest(const CheckRequest& request);
-    /// More for somebody who keeps silent: it may wait for the end of something.
+    /// Sends more bytes to a peer that has not responded, in case the peer is waiting for the end
+    /// of its input.
     void sendFollowUp(base::Instant now);
     void finishRequest(base::Instant now, RawCheckResponse::End end);
     void readMemberList(const wire::PushPull& table);
     void addLiveMember(ListedMember member);
-    /// Begins the next experiment, or ends the examination when there is none.
+    /// Starts the next request, or ends the check if there is none.
     void advance(base::Instant now);
     bool isCurrentStream(io::ExchangeId id) const { return m_connection && m_connection->id == id; }
 
     PollerContext& m_context;
     EndpointCheckResult m_result;
-    /// Ours without the label, and with another key first.
+    /// Version bytes of the local node, followed by copies of the security settings without the
+    /// label and with a different primary key.
     const base::Bytes m_versions;
     wire::Security m_unlabeled;
     wire::Security m_otherKey;

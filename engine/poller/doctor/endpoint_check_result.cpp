@@ -25,7 +25,8 @@ NamedPingCounts EndpointCheckResult::countNamedPings(const std::string& name) co
 
 namespace {
 
-/// Everybody whom the table calls alive was asked for, so that one of them should have answered.
+/// Returns true if a ping was rejected for every live name in the member list, although one of the
+/// names should have matched.
 bool allNamesRejected(const EndpointCheckResult& result) {
     return result.liveCount > 1 && result.liveCount == result.members.size() &&
            std::all_of(result.members.begin(), result.members.end(),

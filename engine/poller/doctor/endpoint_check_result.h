@@ -11,147 +11,152 @@
 #include "engine/io/failure.h"
 #include "engine/poller/doctor/version_ranges.h"
 
-/// What a doctor writes down about one contact: what was tried and what came back. What follows
-/// from it is said by engine/diagnosis.
+/// Raw results of checking one endpoint: the requests sent and the responses received.
+/// engine/diagnosis interprets them.
 namespace swimscope::poller {
 
-/// What is said first on a stream, in order to see how the other side takes it.
+/// The first bytes sent on a TCP connection to test how the remote side responds.
 enum class CheckKind : std::uint8_t {
-    AsConfigured,  ///< label, empty push/pull, encrypted where there is a key
-    OtherKey,      ///< the same, encrypted with another one of our keys
-    Unlabeled,     ///< the same without our label
-    PartialLabel,  ///< the first byte of a label, and the rest of it only after a while
-    Dskit,         ///< the same behind the byte that begins a stream in dskit's transport
+    AsConfigured,  ///< Label and empty push/pull, encrypted if a key is configured.
+    OtherKey,      ///< Like AsConfigured, but encrypted with a secondary key.
+    Unlabeled,     ///< Like AsConfigured, but without the label.
+    PartialLabel,  ///< The first byte of a label header, then the rest after a delay.
+    Dskit,         ///< Like AsConfigured, preceded by dskit's stream type byte.
     TlsHello,
-    Ping,       ///< a ping for nobody by name
-    NamedPing,  ///< a ping for one name
+    Ping,       ///< A ping without a target name.
+    NamedPing,  ///< A ping addressed to a specific node name.
 };
 
-/// One thing to try on a stream of its own.
+/// One test request, sent on its own TCP connection.
 struct CheckRequest {
     CheckKind kind = CheckKind::AsConfigured;
-    /// Of a NamedPing.
+    /// Target node name for CheckKind::NamedPing.
     std::string targetName = {};
-    /// Of an OtherKey: the key's place among ours, from 0.
+    /// Zero-based index into the keyring for CheckKind::OtherKey.
     std::size_t key = 0;
-    /// Where, when not at the address that is examined.
+    /// Address to connect to, if different from the endpoint being checked.
     std::optional<base::Endpoint> otherAddress = {};
 
     bool operator==(const CheckRequest&) const = default;
 };
 
-/// What came back, as far as its bytes tell.
+/// Classification of a response, based on the received bytes.
 enum class CheckReply : std::uint8_t {
     NotConnected,
     Unresponsive,
-    Closed,  ///< without a byte
-    /// Half a label was waited with, and a whole one that nobody uses was closed upon: so does a
-    /// member that has a label.
+    Closed,  ///< Closed without sending any data.
+    /// The peer waited for the rest of a partial label and closed after receiving an unknown label.
+    /// This indicates a node with a label configured.
     LabelRead,
     MemberList,
     Ack,
-    Err,         ///< memberlist's error message, readable
-    KeyRefused,  ///< an error message sealed with a key of ours, but not with the one that we used
-    Encrypted,   ///< an encrypted block, and we have no key
-    WrongKey,    ///< an encrypted block that none of our keys opens
-    Plaintext,   ///< plain, and we encrypt
+    Err,  ///< A readable memberlist error message.
+    /// An error message encrypted with a configured key other than the one used for the request.
+    KeyRefused,
+    Encrypted,  ///< The response is encrypted, but no key is configured.
+    WrongKey,   ///< The response cannot be decrypted with any configured key.
+    Plaintext,  ///< The response is plaintext, but encryption is configured.
     Http,
     Http2,
     Tls,
     Text,
     Garbage,
-    Truncated,  ///< begins as an answer and is not one to its end
+    Truncated,  ///< Starts like a valid response but is incomplete.
 };
 
 struct CheckResponse {
     CheckRequest request;
     CheckReply reply = CheckReply::NotConnected;
-    /// Of NotConnected.
+    /// Cause of the failure if `reply` is NotConnected.
     io::Failure failure = io::Failure::Other;
-    /// The network's words, an error message, the text that came.
+    /// The network error, memberlist error message or received text.
     std::string detail;
-    /// At most kMaxEvidence.
+    /// The first bytes of the response, at most kMaxEvidence.
     base::Bytes bytes;
     std::size_t received = 0;
     base::Duration elapsed{};
     base::Endpoint address;
 };
 
-/// Pings by datagram.
+/// Result of a series of UDP pings.
 struct PingResult {
     std::uint32_t sent = 0;
     std::optional<base::Duration> rtt;
-    /// What the network said when it did not take one.
+    /// The network error, if a ping could not be sent.
     std::optional<io::NetworkError> sendError;
 };
 
-/// A living member of the table that came.
+/// A live node from the fetched member list.
 struct ListedMember {
     std::string name;
     base::Endpoint address;
 };
 
-/// How often somebody answered to a name, and how often not.
+/// Numbers of acked and rejected pings for one node name.
 struct NamedPingCounts {
     std::size_t acked = 0;
     std::size_t rejected = 0;
 };
 
-/// All that is known about one contact.
+/// All data collected while checking one endpoint.
 struct EndpointCheckResult {
-    /// As the user wrote it.
+    /// The address as entered by the user.
     std::string target;
-    /// Who is expected; "" takes anybody.
+    /// Expected node name. Empty accepts any node.
     std::string expectedName;
-    /// How many we have; the first one seals.
+    /// Number of configured keys. The first key is used for encryption.
     std::size_t keys = 0;
     std::string label;
-    /// Nothing was found under the host name; why.
+    /// True if the host name could not be resolved. `resolveError` gives the reason.
     bool unresolved = false;
     std::string resolveError;
     base::Endpoint address;
-    /// In the order in which they were tried.
+    /// Responses in the order the requests were sent.
     std::vector<CheckResponse> responses;
     PingResult unnamedPing;
     PingResult namedPing;
-    /// The contact's own pings to us, each asked for by a datagram; `sent` is 0 where nobody asked.
+    /// Result of the reverse probes, in which the endpoint is asked over UDP to ping this host.
+    /// `sent` is 0 if none was requested.
     PingResult reversePing;
-    /// Whether they were wanted, and where to.
+    /// Whether a reverse probe was requested. `self` is its target address.
     bool reversePingRequested = false;
     base::Endpoint self;
-    /// For whom the named pings were.
+    /// The node name used in the named UDP pings.
     std::string pingedName;
     bool pingsDone = false;
-    // Of the table that came.
+    // Data from the fetched member list.
     std::size_t rows = 0;
     std::size_t liveCount = 0;
-    /// Whom it places at the address that was dialled: who lives by its word, or else one that does
-    /// not; at most kMaxNamesAtAddress.
+    /// Live nodes that the member list shows at the dialed address (at most kMaxNamesAtAddress) or,
+    /// if there are none, one non-live node at that address.
     std::vector<std::string> namesAtAddress;
-    /// Whom it calls alive, those at the dialled address and the expected one first; at most
-    /// kMaxNameGuesses.
+    /// Nodes reported alive, at most kMaxNameGuesses. The expected node and nodes at the dialed
+    /// address come first.
     std::vector<ListedMember> members;
     std::vector<ViewRow> memberList;
     std::optional<VersionConflict> versionConflict;
-    /// Why our own node would not fit these members; nothing where it would or nobody asked.
+    /// Reason why the local node's protocol versions are incompatible with the cluster. Empty if
+    /// they are compatible or were not checked.
     std::optional<base::Phrase> localVersionConflict;
 
-    /// The last one of that kind: with several addresses, that of the one that was taken.
+    /// Returns the last response of the given kind, or null. If the host has several addresses,
+    /// this is the response from the selected address.
     const CheckResponse* find(CheckKind kind) const;
-    /// At the address examined and by stream: a datagram that is not answered may be lost, a stream
-    /// that is closed says no.
+    /// Counts the TCP pings for `name` at the checked address. UDP pings are excluded because a
+    /// missing ack may be packet loss, whereas a closed connection is a definite rejection.
     NamedPingCounts countNamedPings(const std::string& name) const;
-    /// A datagram of ours was acknowledged.
+    /// Returns true if any UDP ping was acked.
     bool hasUdpAck() const { return unnamedPing.rtt || namedPing.rtt; }
 };
 
-/// Who lives at the address, as pings by name tell.
+/// Identity of the node at an address, as determined by named pings.
 struct NameLookup {
-    /// "" when nobody answered to a name.
+    /// Name of the responding node. Empty if no named ping was acked.
     std::string name;
-    /// Another one, which answered there as well.
+    /// A second name that was also acked at the address.
     std::string otherName;
-    /// The same ping is answered now and then, so the address leads to several members.
+    /// True if identical pings get different results, which means that the address routes to
+    /// several nodes.
     bool varies = false;
 };
 NameLookup lookUpName(const EndpointCheckResult& result);

@@ -8,8 +8,8 @@
 
 namespace swimscope::poller {
 
-/// Finds out how a contact behaves. Each Diagnose becomes an examination, and ends in Examined and
-/// an outcome; at most kMaxEndpointChecks at once.
+/// Runs an EndpointCheck for each CheckEndpoint command, then emits EndpointChecked and the command
+/// result. At most kMaxEndpointChecks run concurrently.
 class EndpointChecker final : public Activity {
 public:
     using Activity::Activity;

@@ -11,12 +11,14 @@ namespace swimscope::poller {
 namespace {
 
 constexpr std::size_t kVersions = 6;
-/// Where the minimum, the maximum and the spoken version of each protocol are (protocol.md 1.2).
+/// Offsets of a protocol's minimum, maximum and current version in the version bytes (protocol.md
+/// 1.2).
 struct VersionLayout {
     std::size_t min;
     std::size_t max;
     std::size_t cur;
-    /// The spoken version, its own range, and the others'.
+    /// Message template. The arguments are the node's current version, its supported range and the
+    /// peers' range.
     base::Template<3> mismatchText;
 };
 constexpr VersionLayout kVersionLayouts[] = {
@@ -28,7 +30,7 @@ constexpr VersionLayout kVersionLayouts[] = {
 
 using Vsn = std::array<std::uint8_t, kVersions>;
 
-/// Members that say the same; what they say counts for the range only when they live.
+/// Nodes with identical version bytes. Only groups of alive nodes constrain the supported range.
 struct Group {
     Vsn vsn{};
     bool setsRange = false;

@@ -10,24 +10,26 @@
 
 namespace swimscope::poller {
 
-/// Nobody can merge: some member speaks a version outside of what all living ones understand.
+/// A protocol version conflict that prevents state merges: a node uses a version outside the range
+/// that all alive nodes support.
 struct VersionConflict {
-    /// Without these everybody else would agree; the smallest such group, by name, at most
-    /// kMaxIncompatibleNodes of them. Empty when no one group explains it.
+    /// Names of the smallest group of nodes whose removal resolves the conflict, at most
+    /// kMaxIncompatibleNodes. Empty if no single group causes it.
     std::vector<std::string> incompatibleNodes;
     std::size_t incompatibleCount = 0;
-    /// "speaks protocol 0 and understands none, while the others meet in 1 to 5", without a
-    /// subject.
+    /// Description without a subject, such as "speaks protocol 0 and understands none, while the
+    /// others meet in 1 to 5".
     base::Phrase description;
 };
 
 inline constexpr std::size_t kMaxIncompatibleNodes = 8;
 
-/// memberlist's own check over all rows of one table (protocol.md 4.9): the living set the range,
-/// everybody, dead and left ones too, must speak a version inside it. Nothing when it holds.
+/// Applies memberlist's version check to a member list (protocol.md 4.9). Alive nodes determine the
+/// supported range, and all nodes, including dead and left ones, must use a version within it.
+/// Returns nullopt if there is no conflict.
 std::optional<VersionConflict> findVersionConflict(std::span<const ViewRow> rows);
-/// The same of somebody who announces these versions and comes to members that agree: in what it
-/// does not fit them, without a subject. Nothing when it does, or when they do not agree anyway.
+/// Checks whether a node with `versions` could join. Returns a description of the conflict without
+/// a subject, or nullopt if the node is compatible or the cluster already has a conflict.
 std::optional<base::Phrase> findJoinVersionConflict(std::span<const ViewRow> rows,
                                                     const base::Bytes& versions);
 

@@ -25,7 +25,7 @@ ReportedState toReportedState(std::int64_t state) {
     }
 }
 
-/// In order of name; of several rows with one name the last one that came stays.
+/// Sorts the rows by name. If several rows have the same name, keeps the last one received.
 void sortAndDeduplicate(std::vector<ViewRow>& rows) {
     std::stable_sort(rows.begin(), rows.end(),
                      [](const ViewRow& a, const ViewRow& b) { return a.name() < b.name(); });

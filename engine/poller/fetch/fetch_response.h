@@ -10,18 +10,19 @@
 
 namespace swimscope::poller {
 
-/// What could be read of an answer to a peek.
+/// The decodable part of a push/pull response.
 struct FetchResponse {
-    /// By name, each once.
+    /// Sorted by name, without duplicates.
     std::vector<ViewRow> rows;
     base::Bytes userState;
-    /// Something that was announced is missing; `why` says what.
+    /// True if some of the announced data is missing. `reason` describes what is missing.
     bool partial = false;
     base::LocalizedText reason;
 };
 
-/// Reads the body of a push/pull, however much of it is there (see StreamDecoder::partialPushPull):
-/// at most kMaxRows rows and kMaxUserStateBytes bytes. `port` stands in for rows that name none.
+/// Parses a possibly truncated push/pull body (see StreamDecoder::partialPushPull). Keeps at most
+/// kMaxRows rows and kMaxUserStateBytes bytes of user state. `port` is the default for rows without
+/// a port.
 FetchResponse parseFetchResponse(base::BytesView body, IdentityCache& identities,
                                  std::uint16_t port);
 

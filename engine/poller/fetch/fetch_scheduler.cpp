@@ -9,7 +9,7 @@ namespace swimscope::poller {
 
 namespace {
 
-/// Before a host that is still being read is looked at again.
+/// Retry delay for a host that already has a fetch in progress.
 constexpr base::Duration kBusyPause = std::chrono::milliseconds(10);
 
 }  // namespace
@@ -110,7 +110,7 @@ void FetchScheduler::dispatchUpdates(base::Instant now, ActiveFetch& running) {
     MemberFetch::Updates updates = running.fetch->takeUpdates();
     PollTarget& target = running.request.target;
     if (target.name.empty() && updates.failure) {
-        // The answers of others have said meanwhile who is there.
+        // Other nodes' views may have supplied the name in the meantime.
         target.name = m_listener.nameAtAddress(target.address);
     }
     if (updates.view) {
@@ -152,7 +152,7 @@ void FetchScheduler::startAll(base::Instant now) {
         m_deferred.erase(m_deferred.begin());
     }
     m_nextSlot.reset();
-    // Whoever is held gone takes no more than half of the slots, so that a round finds room.
+    // Nodes presumed down use at most half of the slots, which leaves capacity for the next round.
     while (!m_ready.empty() ||
            (!m_presumedDown.empty() && 2 * m_throttle.active() < m_context.options.concurrent)) {
         const auto slot = m_throttle.nextSlotTime(now);
@@ -182,7 +182,8 @@ void FetchScheduler::schedule(base::Instant now, Request request) {
     if (running != m_running.end()) {
         ActiveFetch& busy = running->second;
         if (!request.commandId && !request.presumedDown && busy.fetch->isWaiting()) {
-            // Nobody is asked twice at once: this round waits for the same answer.
+            // Do not fetch twice from one node at the same time. The new round shares the pending
+            // fetch.
             busy.inRound = true;
             busy.fetch->rearmFailureReport(now);
             dispatchUpdates(now, busy);

@@ -11,34 +11,34 @@
 
 namespace swimscope::poller {
 
-/// Who is being read at the moment, and who waits for it. Each is read on its own: whoever says
-/// nothing for a while gives its place to the next and is waited for beside them. At one address
-/// only one reading goes on.
+/// Schedules and runs concurrent member list fetches, at most one per address. A fetch that has
+/// been idle for a while releases its slot to the next queued fetch but continues to wait for a
+/// response.
 class FetchScheduler {
 public:
-    /// Somebody to read, for a person's own request, or for whatever round goes on.
+    /// A fetch for a FetchMembers command or, if `commandId` is empty, for the current poll round.
     struct Request {
         PollTarget target;
         std::optional<PollerCommandId> commandId;
-        /// Everybody holds it dead or has forgotten it.
+        /// True if the node is dead or reaped in all views.
         bool presumedDown = false;
     };
-    /// Is not to call back into Readings, except for add().
+    /// Receives fetch results. The callbacks must not call into FetchScheduler, except for add().
     class Listener {
     public:
         virtual ~Listener() = default;
-        /// Whom the tables place at an address; "" nobody.
+        /// Returns the name of the node listed at `address`, or an empty string.
         virtual std::string nameAtAddress(const base::Endpoint& address) const = 0;
-        /// A table; once more when its observer was found later.
+        /// Called with a fetched view, and again if its observer is identified later.
         virtual void onFetchSucceeded(base::Instant now, const Request& request,
                                       const MemberViewRef& view) = 0;
-        /// Nothing seems to come. An answer may still follow.
+        /// Called when a fetch fails or stalls. A response may still follow.
         virtual void onFetchFailed(base::Instant now, const Request& request,
                                    const MemberFetch::FailureInfo& failure) = 0;
-        /// All that is to be learnt of it for a round has been told.
+        /// Called when the poll round should stop waiting for a failed fetch.
         virtual void onRoundFetchFailed(base::Instant now, const Request& request,
                                         const MemberFetch::FailureInfo& failure) = 0;
-        /// Nothing will come, and a person waits for it.
+        /// Called when the fetch for a FetchMembers command has finally failed.
         virtual void onCommandFailed(base::Instant now, PollerCommandId request,
                                      const MemberFetch::FailureInfo& failure) = 0;
     };
@@ -47,21 +47,23 @@ public:
         : m_context(context), m_listener(listener), m_throttle(context.options) {}
 
     void add(Request request);
-    /// Ends whatever nobody asked for.
+    /// Cancels all fetches that do not belong to a FetchMembers command.
     void cancelRound();
-    /// Somebody held gone waits or is asked.
+    /// Returns true while a fetch from a node presumed down is queued or unsettled.
     bool hasDownNodeFetches() const;
 
-    /// Who answers at an address, as far as known; "" nobody.
+    /// Returns the name of the node that last responded at `address`, or an empty string.
     std::string responderName(const base::Endpoint& address) const;
 
-    /// The conversation on that stream; call attend() after it was told something.
+    /// Returns the request that uses stream `id`, or null. Call process() after passing input to
+    /// the request.
     TcpRequest* findRequest(io::ExchangeId id);
     bool handleAck(base::Instant now, const wire::Ack& handleAck);
     bool handleSendError(const base::Endpoint& to, const io::NetworkError& error);
-    /// To be called when bytes have come: cuts the longest answer when all are too long.
+    /// Truncates the largest incomplete response if the total exceeds kMaxBufferedBytes. Call after
+    /// receiving data.
     void enforceBufferLimit(base::Instant now);
-    /// Does what is due, tells the news, and starts who may start.
+    /// Runs due timers, passes results to the listener and starts queued fetches.
     void process(base::Instant now);
     std::optional<base::Instant> deadline() const;
 
@@ -69,10 +71,11 @@ private:
     struct ActiveFetch {
         Request request;
         std::unique_ptr<MemberFetch> fetch;
-        /// A round waits for it.
+        /// True if the poll round is waiting for this fetch.
         bool inRound = false;
         bool hasSlot = true;
-        /// Nothing becomes of it before, unless something comes for it: then this is the past.
+        /// Next time at which the fetch needs processing. Reset to Instant::min() when input
+        /// arrives.
         base::Instant due = base::Instant::min();
     };
 
@@ -89,11 +92,11 @@ private:
     Throttle m_throttle;
     std::map<base::Endpoint, ActiveFetch> m_running;
     std::map<base::Endpoint, ResponderHistory> m_responders;
-    /// Who may be read as soon as there is a slot; who is held gone comes after all others.
+    /// Fetches waiting for a free slot. Nodes presumed down have the lowest priority.
     std::deque<Request> m_ready;
     std::deque<Request> m_presumedDown;
     std::multimap<base::Instant, Request> m_deferred;
-    /// When the next slot comes, while somebody waits for one.
+    /// Time at which the rate limit allows the next queued fetch.
     std::optional<base::Instant> m_nextSlot;
 };
 

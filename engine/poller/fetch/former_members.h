@@ -8,22 +8,22 @@
 
 namespace swimscope::poller {
 
-/// Members whom no table names any more. memberlist forgets its dead within a minute, but a host
-/// that comes back, or one that never went, is found only by whoever still asks. They are kept for
-/// kFormerRetention, the newest kMaxFormer of them.
+/// Nodes that no longer appear in any member list. memberlist reaps dead nodes within a minute, so
+/// a host that recovers or was only partitioned is found only by polling its last address. Keeps
+/// the newest kMaxFormer nodes for kFormerRetention.
 class FormerMembers {
 public:
     struct Record {
         base::Endpoint address;
         base::Instant since{};
-        /// The last view that named it called it alive or suspect.
+        /// True if the last view that listed the node reported it alive or suspect.
         bool wasLive = false;
     };
 
     void add(base::Instant now, std::span<const KnownMember> reaped);
-    /// Somebody whom no table has named since we look.
+    /// Adds a node that has not appeared in any member list since polling began.
     void add(base::Instant now, const std::string& name, const base::Endpoint& address);
-    /// Drops whoever is named again or has been away too long.
+    /// Removes nodes that are listed again or have expired.
     void prune(base::Instant now, const KnownMembers& knownMembers);
     const std::map<std::string, Record>& all() const { return m_all; }
 

@@ -9,13 +9,12 @@ namespace swimscope::poller {
 namespace {
 
 constexpr std::size_t kSlots = std::size_t{1} << 16;
-/// Neighbours that an identity may take the place of.
+/// Number of adjacent slots in which an identity may be stored.
 constexpr std::size_t kWays = 8;
-/// Slots that are looked at for each new identity: at most kSlots / kSlotsPerEviction unused ones
-/// pile up.
+/// Slots scanned per insertion. At most kSlots / kSlotsPerEviction unused identities accumulate.
 constexpr std::size_t kSlotsPerEviction = 16;
 
-/// FNV-1a: the same on every machine.
+/// FNV-1a hash, which gives the same result on all platforms.
 class Hash {
 public:
     void add(base::BytesView bytes) {
@@ -35,7 +34,7 @@ std::uint16_t effectivePort(const wire::PushNodeState& node, std::uint16_t port)
     return node.port == 0 ? port : node.port;
 }
 
-/// Addresses of an impossible length are shown as none.
+/// Returns the node's address. An IP address of invalid length becomes an empty address.
 base::Endpoint nodeAddress(const wire::PushNodeState& node, std::uint16_t port) {
     return {base::IpAddress::fromBytes(node.addr).value_or(base::IpAddress{}),
             effectivePort(node, port)};

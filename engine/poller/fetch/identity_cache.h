@@ -8,21 +8,22 @@
 
 namespace swimscope::poller {
 
-/// Gives equal rows of many answers one identity. Its table has a fixed size; in a cluster beyond
-/// it some equal identities are two, which costs memory and nothing else. Each new one makes it let
-/// go of some that nobody else holds, so that a peer which invents members cannot fill it.
+/// Interns node identities so that equal rows from different responses share one object. The table
+/// has a fixed size; in a larger cluster some identities are duplicated, which only costs memory.
+/// Each insertion evicts some unreferenced entries, so a peer that invents members cannot fill the
+/// cache.
 class IdentityCache {
 public:
     IdentityCache();
 
-    /// `port` stands in where the node names none.
+    /// Returns the shared identity for `node`. `port` is the default if the node has no port.
     wire::IdentityRef intern(const wire::PushNodeState& node, std::uint16_t port);
 
 private:
     void evictUnused();
 
     std::vector<wire::IdentityRef> m_slots;
-    /// Where evictUnused goes on.
+    /// The slot at which evictUnused() resumes.
     std::size_t m_evictionCursor = 0;
 };
 

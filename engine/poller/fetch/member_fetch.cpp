@@ -13,31 +13,34 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// How long somebody may say nothing.
+/// Timeouts for an unresponsive node, measured from its last activity.
 struct Timeouts {
-    /// Until it is pinged by datagram, so many times at most, and by stream if it takes streams.
+    /// Delay before the UDP pings, their maximum number, and delay before a TCP ping if the node
+    /// accepts connections.
     base::Duration udpPingAfter;
     unsigned pings;
     base::Duration tcpPingAfter;
-    /// Until it is said that nothing comes.
+    /// Delay before a failure is reported.
     base::Duration reportAfter;
-    /// The system knows after three seconds that no such host is on its link.
+    /// Connect timeout. The OS needs three seconds to detect that a host is absent from the local
+    /// link.
     base::Duration connectTimeout;
 };
 constexpr Timeouts kDefaultTimeouts{1s, 2, 1s, 3s, base::Duration::max()};
 constexpr Timeouts kShortTimeouts{500ms, 1, 500ms, 1s, 4s};
-/// Whoever says nothing for this long does not keep others waiting.
+/// A fetch without activity for this long releases its concurrency slot.
 constexpr base::Duration kIdle = 500ms;
-/// A table does not wait longer for the name of its observer.
+/// Maximum time that a view is delayed while its observer is being identified.
 constexpr base::Duration kNameSearchWait = 1s;
 
 const Timeouts& timeoutsFor(const MemberFetch::Task& task) {
     return task.presumedDown ? kShortTimeouts : kDefaultTimeouts;
 }
 
-/// Who may have given this table, the likeliest first: who answered there before, whom the table
-/// places there, then everybody else who lives, or, where nobody lives, who left: nobody suspects
-/// itself. Names up to `after` were tried in vain by earlier rounds.
+/// Returns the possible observers of `view`, most likely first: the previous responder, nodes
+/// listed at the address, then other alive nodes. Falls back to nodes that left; a node never
+/// reports itself as suspect. Skips names up to `after`, which earlier rounds tried without
+/// success.
 std::deque<std::string> candidateNames(const MemberView& view, const std::string& first,
                                        const std::string& after) {
     std::deque<std::string> atAddress;
@@ -65,7 +68,8 @@ std::deque<std::string> candidateNames(const MemberView& view, const std::string
     return atAddress;
 }
 
-/// Whom the table places where it was asked: who is expected there, or the first by name.
+/// Returns the live node that `view` lists at the polled address. Prefers the expected name, then
+/// the first by name.
 std::string nameAtAddress(const MemberView& view, const std::string& expectedName) {
     std::string name;
     for (const ViewRow& row : view.rows) {
@@ -80,7 +84,8 @@ std::string nameAtAddress(const MemberView& view, const std::string& expectedNam
     return name.empty() ? expectedName : name;
 }
 
-/// The one living member that the table places where it was asked; "" for none and for several.
+/// Returns the only live node that `view` lists at the polled address, or an empty string if there
+/// are none or several.
 std::string soleNameAtAddress(const MemberView& view) {
     std::string name;
     for (const ViewRow& row : view.rows) {
@@ -94,7 +99,8 @@ std::string soleNameAtAddress(const MemberView& view) {
     return name;
 }
 
-/// An address that is one member's own is not a balancer's.
+/// Returns true if `name` is the only live node that advertises the polled address, which rules out
+/// a load balancer.
 bool isSoleAdvertiser(const MemberView& view, const std::string& name) {
     bool home = false;
     for (const ViewRow& row : view.rows) {
@@ -167,8 +173,8 @@ bool MemberFetch::handleAck(base::Instant now, const wire::Ack& handleAck) {
     if (!m_check || !m_check->handleAck(now, handleAck)) {
         return false;
     }
-    // Whoever answers a ping is there, so the dialling was lost, and the system repeats it only
-    // after waits that double.
+    // The ack shows that the host is up, so the SYN was probably lost. Reconnect instead of waiting
+    // for the kernel's exponential backoff.
     if (isWaiting() && !pendingRequest().accepted()) {
         dial(now);
     }
@@ -260,8 +266,8 @@ void MemberFetch::handleFetchDone(base::Instant now) {
     startNameSearch(now);
 }
 
-/// Whoever closes without a byte may listen behind dskit's transport, or no longer: it is asked
-/// once more in the other way, and not again while it closes both.
+/// Retries once with the other transport (dskit or standard) after the peer closed the connection
+/// without data. Does not retry again while the peer closes on both.
 bool MemberFetch::tryOtherTransport(base::Instant now, const PushPullRequest& request) {
     const bool closed = request.accepted() && request.errorKind() == FetchError::Closed;
     if (!m_firstFailure && (!closed || m_task.responder.closesOnBothTransports)) {
@@ -287,14 +293,14 @@ void MemberFetch::startNameSearch(base::Instant now) {
     params.names =
         candidateNames(*m_view, params.before, begun ? responder.triedUpTo : std::string());
     if (params.names.empty()) {
-        // All were tried; who answers there may have changed meanwhile.
+        // All names have been tried. Start over, because the node at the address may have changed.
         params.names = candidateNames(*m_view, params.before, {});
     }
     params.singleAckSuffices = responder.isStable() || isSoleAdvertiser(*m_view, params.before);
     m_search = std::make_unique<NameSearch>(now, m_context, std::move(params));
 }
 
-/// Nobody is left to ask for: the table is told with what is known of its observer.
+/// Reports the view with the observer determined by the name search, if any.
 void MemberFetch::handleNameSearchDone() {
     const std::unique_ptr<NameSearch> search = std::move(m_search);
     MemberView& view = *m_view;
@@ -406,10 +412,12 @@ void MemberFetch::reportFailure(FailureInfo failure) {
 
 void MemberFetch::fail(base::Instant now, FailureInfo failure, bool accepted) {
     m_step = Step::Done;
-    // Who is gone may return as another program.
+    // After any other failure, a different program may come up at this address, so try both
+    // transports again.
     bool& closesOnBothTransports = m_task.responder.closesOnBothTransports;
     closesOnBothTransports = closesOnBothTransports && failure.kind == FetchError::Closed;
-    // Whoever uses another key than ours does not understand our pings either.
+    // Skip the presence check on a key mismatch, because the node could not decrypt the pings
+    // either.
     if (failure.kind != FetchError::KeyMismatch) {
         if (!m_check) {
             startPresenceCheck(now);

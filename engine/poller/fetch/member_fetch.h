@@ -14,22 +14,22 @@
 
 namespace swimscope::poller {
 
-/// Reads one member: a ping by name, its table, a ping by name again, because an address is no
-/// identity. Whoever gives no table is looked for on a second way (see PresenceCheck). The stream
-/// may take as long as the stream timeout; after three seconds without a sign of life it is said
-/// that nothing comes, and what comes later still counts.
+/// Fetches one node's member list. An address does not identify a node, so the fetch is surrounded
+/// by named pings. If no list arrives, a PresenceCheck tests whether the node is running. A failure
+/// is reported after three seconds without data, but a response within the stream timeout is still
+/// accepted.
 ///
-/// Its owner takes the news after every input. Destroying it closes its streams. One class because
-/// what either way learns decides what is asked on the other.
+/// The owner calls takeUpdates() after every input. The destructor closes all connections. Kept as
+/// one class because the fetch and the presence check each depend on the other's results.
 class MemberFetch {
 public:
     struct Task {
         base::Endpoint address;
-        /// Whom the tables place there; "" nobody.
+        /// Name of the node that the member views list at the address. Empty if none.
         std::string expectedName;
-        /// Who is asked for by name.
+        /// The node to ping by name.
         ResponderHistory responder;
-        /// Everybody holds it dead or has forgotten it: patience is short.
+        /// True if the node is dead or reaped in all views. Selects shorter timeouts.
         bool presumedDown = false;
     };
     struct FailureInfo {
@@ -37,46 +37,47 @@ public:
         base::LocalizedText reason;
     };
     struct Updates {
-        /// The table, once; and once more when its observer was found only after it had been told.
+        /// The fetched view. Reported once, and a second time if the observer is identified later.
         MemberViewRef view;
-        /// Why there is none, as soon as that is known, and again when more is known.
+        /// The fetch failure. Reported as soon as it is known, and again if its kind changes.
         std::optional<FailureInfo> failure;
-        /// Of the second way; never before the trouble that it explains.
+        /// Results of the presence check. Never reported before the related failure.
         std::vector<PingCompleted> pings;
     };
 
     MemberFetch(base::Instant now, PollerContext& context, IdentityCache& identities, Task task);
 
-    /// The conversation on that stream; nothing when it is not one of this reading. Whoever tells
-    /// it something calls expire() then.
+    /// Returns the request that uses stream `id`, or null. The caller must call expire() after
+    /// passing input to the request.
     TcpRequest* findRequest(io::ExchangeId id);
     bool handleAck(base::Instant now, const wire::Ack& handleAck);
     bool handleSendError(const base::Endpoint& to, const io::NetworkError& error);
     void expire(base::Instant now);
     base::Instant deadline() const;
-    /// Another round asks for whoever has not answered yet: says again how it stands.
+    /// Reports a pending failure again, for a new poll round that waits for the same response.
     void rearmFailureReport(base::Instant now);
 
-    /// Bytes held for an answer that is not whole yet.
+    /// Returns the number of bytes buffered for an incomplete response.
     std::size_t bufferedBytes() const { return m_request ? m_request->bufferedBytes() : 0; }
-    /// Ends the reading now; what came is shown as partial.
+    /// Ends the fetch and reports the data received so far as a partial view.
     void truncate(base::Instant now, const base::LocalizedText& reason);
 
     Updates takeUpdates();
-    /// It has answered, or nothing more is to be learnt for the moment.
+    /// Returns true if a view was reported, or if a failure was reported and the presence check is
+    /// done.
     bool isSettled() const {
         return m_viewEmitted || (m_failure && (!m_check || m_check->isDone()));
     }
-    /// From when on it costs nobody anything but waiting, unless a byte comes.
+    /// Returns the time from which the fetch counts as idle, unless more data arrives.
     base::Instant idleFrom() const;
-    /// It still waits for a table.
+    /// Returns true while the member list is still expected.
     bool isWaiting() const { return m_step == Step::VerifyingName || m_step == Step::Fetching; }
-    /// No table will come.
+    /// Returns true if the fetch ended without a member list.
     bool hasFailed() const { return m_step == Step::Done && !m_viewEmitted; }
     bool isDone() const { return m_step == Step::Done && (!m_check || m_check->isDone()); }
 
     const Task& task() const { return m_task; }
-    /// Once told that nothing comes.
+    /// Returns the failure, once one has been reported.
     const std::optional<FailureInfo>& failure() const { return m_failure; }
 
 private:
@@ -101,21 +102,21 @@ private:
     IdentityCache& m_identities;
     Task m_task;
     Step m_step = Step::VerifyingName;
-    /// When what it waits for was asked.
+    /// Start time of the pending request.
     base::Instant m_requestedAt;
-    /// Who answered to its name before the table was read.
+    /// The name that was acked before the fetch.
     std::string m_nameBefore;
     std::unique_ptr<StreamPing> m_ping;
     std::unique_ptr<PushPullRequest> m_request;
-    /// Why there was no table before it was asked for through the other transport.
+    /// Failure of the first attempt, stored while the other transport is tried.
     std::optional<FailureInfo> m_firstFailure;
     std::unique_ptr<NameSearch> m_search;
     std::unique_ptr<PresenceCheck> m_check;
-    /// The table while its observer is looked for.
+    /// The fetched view, stored while its observer is being identified.
     std::optional<MemberView> m_view;
     bool m_viewEmitted = false;
     Updates m_updates;
-    /// How it stands, once nothing seems to come.
+    /// The most recently reported failure.
     std::optional<FailureInfo> m_failure;
 };
 

@@ -27,7 +27,8 @@ void NameSearch::expire(base::Instant now) {
     }
     m_ping->expire(now);
     if (m_ping->isDone()) {
-        // Who has another name closes the stream; silence may be a lost packet.
+        // A node with a different name closes the connection. A timeout may be packet loss, so
+        // retry once.
         const auto& refusal = m_ping->connectError();
         const bool silent =
             m_ping->timedOut() || (refusal && toFetchError(refusal->kind) == FetchError::TimedOut);
@@ -49,7 +50,7 @@ void NameSearch::expire(base::Instant now) {
 void NameSearch::handlePingResult(base::Instant now, bool acked) {
     std::string& before = m_params.before;
     if (!m_after.empty()) {
-        // The same one was asked again.
+        // This is the result of the confirming ping.
         if (before.empty()) {
             before = m_after;
         }

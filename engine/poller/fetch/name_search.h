@@ -8,38 +8,40 @@
 
 namespace swimscope::poller {
 
-/// Finds out whose table was read at an address: pings that name one member after the other, until
-/// one answers, and where that is not sure enough the same one again. A balancer sends every
-/// connection elsewhere, and one with two members behind it is caught by the second ping only.
+/// Identifies the node that supplied a member list by pinging candidate names until one is acked.
+/// Repeats the ping if the match is uncertain, because only a second ping can reveal a load
+/// balancer with two nodes behind it.
 class NameSearch {
 public:
     struct Params {
         base::Endpoint address;
-        /// Whom to try, the likeliest first.
+        /// Candidate names, most likely first.
         std::deque<std::string> names;
-        /// Who answered to its name before the table was read; "" when nobody did.
+        /// The name that was acked before the fetch. Empty if none.
         std::string before;
-        /// That was in an earlier round: it counts only if the same one answers now.
+        /// True if `before` is from an earlier round. It then counts only if the same name is acked
+        /// now.
         bool beforeIsStale = false;
-        /// One answer is enough, as long as it is of whoever answered before.
+        /// Skips the confirming ping if the acked name equals `before`.
         bool singleAckSuffices = false;
     };
 
     NameSearch(base::Instant now, PollerContext& context, Params params);
 
     StreamPing* findPing(io::ExchangeId id);
-    /// To be called after every input.
+    /// Advances the search. Must be called after every input.
     void expire(base::Instant now);
     base::Instant deadline() const { return m_ping->deadline(); }
     bool isDone() const { return !m_ping; }
 
-    /// Who answered to its name just before the table and just after it; "" when nobody did. Where
-    /// nobody was known to ask for before, both come after it.
+    /// Return the names acked just before and just after the fetch, or an empty string. If no name
+    /// was known before the fetch, both pings followed it.
     const std::string& before() const { return m_params.before; }
     const std::string& after() const { return m_after; }
-    /// Whoever is there does not know pings by name: only its table can tell who it is.
+    /// Returns true if the peer does not support named pings and can only be identified from its
+    /// member list.
     bool ignoresNames() const { return m_ignoresNames; }
-    /// The last one that was tried.
+    /// Returns the last name that was pinged.
     const std::string& lastTried() const { return m_lastTried; }
 
 private:
@@ -53,7 +55,7 @@ private:
     std::string m_after;
     std::string m_lastTried;
     bool m_ignoresNames = false;
-    /// One that kept silent was asked a second time.
+    /// True once a timed-out ping has been retried.
     bool m_repeated = false;
     base::Instant m_end;
 };

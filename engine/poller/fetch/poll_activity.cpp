@@ -12,7 +12,8 @@ namespace swimscope::poller {
 
 namespace {
 
-/// As Sweep::idleBackoff, by the number of rounds in a row that found nothing new.
+/// Interval multipliers for PollCluster::idleBackoff, indexed by the number of consecutive rounds
+/// without changes.
 constexpr std::array kBackoffFactors{1, 3, 6};
 
 std::string formatMilliseconds(base::Duration duration) {
@@ -107,7 +108,7 @@ void PollActivity::stop(base::Instant now) {
     advance(now);
 }
 
-/// Ends the sweep and whatever goes on for it; peeks that somebody requested go on.
+/// Ends the PollCluster command and its fetches. Explicit FetchMembers commands continue.
 void PollActivity::endPoll(const std::string& reason) {
     if (!m_poll) {
         return;
@@ -121,7 +122,8 @@ void PollActivity::endPoll(const std::string& reason) {
     m_poll.reset();
 }
 
-/// Whoever answered before comes first, so that the silent delay nobody.
+/// Starts a round. Nodes that responded before are queued first so that unresponsive nodes do not
+/// delay them.
 void PollActivity::startRound(base::Instant now) {
     ActivePoll& poll = *m_poll;
     KnownMembers& knownMembers = context().knownMembers;
@@ -149,7 +151,8 @@ void PollActivity::startRound(base::Instant now) {
         }
     }
     if (knownMembers.liveCount() == 0) {
-        // Nobody answered the last time: nobody has said that these are gone.
+        // No node responded in the last round, so no view has reported these former members as
+        // down.
         for (const auto& [name, former] : m_former.all()) {
             if (former.wasLive) {
                 poll.round->addKnown({former.address, name});
@@ -281,7 +284,7 @@ std::optional<base::Instant> PollActivity::deadline() const {
     return due ? std::min(*due, *m_poll->nextRound) : *m_poll->nextRound;
 }
 
-/// Does what can be done now.
+/// Starts all fetches that can run now and ends the round if it is complete.
 void PollActivity::advance(base::Instant now) {
     do {
         m_scheduler.process(now);
@@ -305,7 +308,7 @@ bool PollActivity::queueRoundTargets() {
     return any;
 }
 
-/// Asks somebody who is held gone, with little patience; false when it is not to be asked.
+/// Queues a short-timeout fetch from a node presumed down. Returns false if the address is skipped.
 bool PollActivity::queueDownNode(const std::string& name, const base::Endpoint& address) {
     const base::IpAddress ip = address.ip.unmapped();
     const bool dialable =
@@ -318,7 +321,7 @@ bool PollActivity::queueDownNode(const std::string& name, const base::Endpoint& 
     return true;
 }
 
-/// True when there is somebody to ask.
+/// Queues the dead, left and former members once per round. Returns true if any was queued.
 bool PollActivity::queueDownNodes() {
     if (!isRoundComplete() || m_poll->downNodesQueued) {
         return false;
@@ -345,7 +348,8 @@ bool PollActivity::isRoundComplete() const {
     return m_poll && m_poll->round && m_poll->lookups == 0 && m_poll->round->isComplete();
 }
 
-/// A single sweep waits for whoever is held gone, since nothing else would tell.
+/// Ends the round if it is complete. A one-shot poll also waits for the nodes presumed down,
+/// because no later round would report them.
 void PollActivity::endRoundIfComplete(base::Instant now) {
     const bool once = m_poll && m_poll->command.interval <= base::Duration{};
     if (!isRoundComplete() || (once && m_scheduler.hasDownNodeFetches())) {
@@ -364,8 +368,8 @@ void PollActivity::endRoundIfComplete(base::Instant now) {
     context().emitEvent(done);
     poll.hadResponse = poll.hadResponse || round->hasAnyResponse();
     if (!once) {
-        // A round that took longer than the interval is followed at once, but not in its own
-        // instant. Who looked in one fixed rhythm would never see what happens in the same one.
+        // If the round overran the interval, the next one starts after 1 ms. Jitter keeps the
+        // poller from always missing periodic events with the same period.
         const base::Duration pause =
             poll.interval * static_cast<std::int64_t>(80 + context().random.below(41)) / 100;
         poll.nextRound = std::max(now + std::chrono::milliseconds(1), poll.lastWork + pause);
@@ -429,7 +433,7 @@ void PollActivity::onCommandFailed(base::Instant, PollerCommandId request,
     tryNextAddress(request);
 }
 
-/// Once for each peek that ended, the last one excepted: the end of the round says the same.
+/// Emits progress after each fetch except the last, which is covered by the end-of-round event.
 void PollActivity::emitProgress(base::Instant now) {
     if (!isRoundComplete()) {
         context().emitEvent(m_poll->progress(now, context().knownMembers));

@@ -14,9 +14,9 @@
 
 namespace swimscope::poller {
 
-/// Peeks and sweeps: who is to be read, and what is told of it. In each round of a sweep everybody
-/// is asked whom somebody calls living; then, beside the rounds and with little patience, whoever
-/// is held dead, has left or is named no more, because what answers is not dead.
+/// Handles FetchMembers and PollCluster: selects the nodes to fetch and emits the results. Each
+/// poll round fetches from every node that any view reports as live. Dead, left and former members
+/// are then tried outside the round with a short timeout, in case they are still running.
 class PollActivity final : public Activity, private FetchScheduler::Listener {
 public:
     explicit PollActivity(PollerContext& context)
@@ -40,38 +40,38 @@ public:
     std::optional<base::Instant> deadline() const override;
 
 private:
-    /// A Peek command: the addresses of one name are tried until one answers.
+    /// State of a FetchMembers command. The host's addresses are tried in order until one responds.
     struct Request {
         std::string target;
         std::string name;
         std::deque<base::Endpoint> addresses;
         base::LocalizedText reason;
     };
-    /// A Sweep command, from round to round.
+    /// State of a PollCluster command across rounds.
     struct ActivePoll {
         PollerCommandId id = 0;
         PollCluster command;
         std::uint64_t rounds = 0;
-        /// Of the round that goes on; seeds that are still being looked up keep it open.
+        /// The current round, or null between rounds. Pending seed lookups keep the round open.
         std::unique_ptr<PollRound> round;
         std::size_t lookups = 0;
-        /// Of this round, outside of the seeds' networks.
+        /// Number of hosts outside the seeds' subnets polled in this round.
         std::size_t outsideHostsPolled = 0;
-        /// Everybody else has been asked, and whoever is held gone is next.
+        /// True once the live nodes are done and the nodes presumed down have been queued.
         bool downNodesQueued = false;
         /// KnownMembers::version() after the last round.
         std::optional<std::uint64_t> membersVersion;
         std::size_t quietRounds = 0;
-        /// Until the next round.
+        /// Current interval between rounds, including backoff.
         base::Duration interval{};
-        /// The last time that a round had anything to do but wait for the silent.
+        /// Time of the round's last activity other than waiting for unresponsive nodes.
         base::Instant lastWork{};
         std::optional<base::Instant> nextRound;
         bool hadResponse = false;
 
         PollProgress progress(base::Instant now, const KnownMembers& knownMembers) const;
     };
-    /// A name that is being looked up, for a request or for the round.
+    /// A pending DNS lookup for a FetchMembers command or a seed.
     struct Lookup {
         std::optional<PollerCommandId> request;
         std::string text;
@@ -107,7 +107,7 @@ private:
     std::map<io::ResolveId, Lookup> m_lookups;
     std::map<PollerCommandId, Request> m_requests;
     std::optional<ActivePoll> m_poll;
-    /// Somebody answered at a loopback address, so the cluster is on this computer.
+    /// True if a node responded at a loopback address, so the cluster runs on this host.
     bool m_clusterIsLocal = false;
 };
 

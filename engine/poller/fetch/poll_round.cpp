@@ -12,9 +12,9 @@ namespace swimscope::poller {
 
 namespace {
 
-/// Addresses kept of one name, in case the first fails.
+/// Maximum number of fallback addresses stored per node name.
 constexpr std::size_t kMaxAlternateAddresses = 3;
-/// Failures spelled out in a summary.
+/// Maximum number of failures listed in a summary.
 constexpr std::size_t kMaxListedFailures = 3;
 constexpr std::size_t kMaxConsidered = 8 * kMaxHosts;
 
@@ -23,7 +23,8 @@ bool isUsable(const base::IpAddress& ip, const base::Endpoint& seenFrom) {
            (!ip.isLoopback() || seenFrom.ip.isLoopback());
 }
 
-/// Why an address that somebody names can not be asked; nothing when it can.
+/// Returns the reason why an advertised address cannot be polled, or an empty phrase if it is
+/// usable.
 base::Phrase unusableReason(const base::Endpoint& address, const base::Endpoint& seenFrom) {
     const base::IpAddress ip = address.ip.unmapped();
     if (!ip.isV4() && !ip.isV6()) {
@@ -107,7 +108,7 @@ bool PollRound::next(PollTarget& out) {
 void PollRound::recordResponse(const PollTarget& target, const MemberView& view,
                                std::vector<FetchFailed>& unusable) {
     countResponse(target);
-    // Whoever answers where somebody else should be has still to be looked for at its own address.
+    // A node that responds at another node's address must still be polled at its own address.
     if (!view.observer.empty() &&
         (view.expectedName.empty() || view.expectedName == view.observer)) {
         m_names[view.observer].responded = true;
@@ -132,7 +133,8 @@ void PollRound::recordResponse(const PollTarget& target, const MemberView& view,
     queueAdvertisedAddress(view);
 }
 
-/// An address that nobody can dial is told even so.
+/// Returns true if the filter excludes the row. Unusable addresses are never filtered, so that they
+/// are still reported.
 bool PollRound::isFiltered(const ViewRow& row, const MemberView& view) const {
     const base::Endpoint address = row.identity->address();
     return m_filter && !m_filter(address) && isUsable(address.ip, view.address);

@@ -18,7 +18,7 @@
 
 namespace swimscope::poller {
 
-/// Somebody to ask, and who is probably there; "" when nobody knows.
+/// An address to poll and the name of the node expected there. The name is empty if unknown.
 struct PollTarget {
     base::Endpoint address;
     std::string name;
@@ -26,50 +26,51 @@ struct PollTarget {
     auto operator<=>(const PollTarget&) const = default;
 };
 
-/// One round of a sweep as bookkeeping: who is to be asked, who was, who answered. Everybody whom
-/// an answer calls alive or suspect is asked once; at another address that somebody names only when
-/// the first one failed. Whoever was given up and answers after all has answered. It asks nobody
-/// itself.
+/// Tracks the queued, pending and finished targets of one poll round. Performs no I/O. Each node
+/// reported alive or suspect is polled once; an alternate address is tried only if the first one
+/// fails. A late response overrides an earlier failure.
 class PollRound {
 public:
     using AddressFilter = std::function<bool(const base::Endpoint&)>;
 
-    /// Whom answers name where nobody may be asked is no part of the round; nothing: all may be.
+    /// Listed nodes whose address `filter` rejects are excluded from the round. An empty filter
+    /// accepts all addresses.
     PollRound(PollerCommandId id, std::uint64_t number, base::Instant startedAt,
               base::Duration interval = {}, AddressFilter filter = {});
 
     PollerCommandId id() const { return m_progress.id; }
     std::uint64_t number() const { return m_progress.round; }
 
-    /// A seed. False when it is known already, or one too many.
+    /// Queues a target. Returns false if the address is already known or the round is full.
     bool add(PollTarget target);
-    /// Somebody known from before, unless its name is being asked elsewhere.
+    /// Queues a node known from an earlier round. If its name is already pending, stores the
+    /// address as an alternate.
     void addKnown(const PollTarget& target);
-    /// A seed whose text or name brought no address.
+    /// Records a seed that could not be parsed or resolved.
     void addUnusable(std::string_view seed, const base::LocalizedText& reason);
 
-    /// Somebody to ask now; false when nobody is left for the moment.
+    /// Takes the next queued target. Returns false if the queue is empty.
     bool next(PollTarget& out);
-    /// An answer, also of somebody whom this round did not mean to ask; who can not be asked
-    /// although it names them is told in `unusable`.
+    /// Records a response, even from an unscheduled target, and queues the nodes that it lists.
+    /// Nodes with unusable addresses are appended to `unusable`.
     void recordResponse(const PollTarget& target, const MemberView& view,
                         std::vector<FetchFailed>& unusable);
     void recordFailure(const PollTarget& target, const base::LocalizedText& reason);
-    /// It was given by next(), and is not asked after all.
+    /// Removes a target returned by next() from the round without polling it.
     void skip(const PollTarget& target);
 
-    /// True when everybody has been asked and has answered or failed.
+    /// Returns true once every target has responded or failed.
     bool isComplete() const {
         return m_waiting.empty() && m_progress.answered + m_progress.failed == m_progress.known;
     }
-    /// `done` and `leftAlone` are left to whoever knows what else is awaited, and who is nowhere
-    /// asked.
+    /// Returns the current counts. The caller fills in `done` and `skipped`.
     PollProgress progress(base::Instant now) const;
     bool hasAnyResponse() const { return m_progress.answered > 0; }
     bool hasResponseFrom(const base::Endpoint& address) const;
-    /// Nobody's answer sent us to this member: only its own word says that it lives.
+    /// Returns true if this round neither queued the address nor received a response from the node,
+    /// which happens when only the node's own view reports it as live.
     bool wasMissed(const std::string& name, const base::Endpoint& address) const;
-    /// "3 of 3 members answered in 12 ms", or why nobody did.
+    /// Returns a summary such as "3 of 3 members answered in 12 ms", followed by the failures.
     base::Phrase summary(base::Instant now) const;
 
 private:
@@ -80,8 +81,8 @@ private:
         std::vector<base::Endpoint> alternateAddresses;
     };
 
-    /// Behind a forward or a load balancer: where others answer at their own addresses, it is
-    /// looked for at its own too.
+    /// Queues the advertised address of a node that responded through a port forward or load
+    /// balancer, provided that some node is reachable at its advertised address.
     void queueAdvertisedAddress(const MemberView& view);
     void consider(const ViewRow& row, const MemberView& view, std::vector<FetchFailed>& unusable);
     bool isFull() const { return m_progress.known >= kMaxHosts; }
@@ -94,13 +95,13 @@ private:
     std::deque<PollTarget> m_waiting;
     std::unordered_map<base::Endpoint, AddressState, base::EndpointHash> m_addresses;
     std::unordered_map<std::string, NodeProgress> m_names;
-    /// Identities looked at: most rows of a sweep say what an earlier one said.
+    /// Identities already processed. Most rows in a round repeat those of earlier responses.
     std::unordered_map<const wire::Identity*, wire::IdentityRef> m_considered;
-    /// Somebody answered where it says that it is.
+    /// True if any node responded at its advertised address.
     bool m_advertisedAddressReached = false;
-    /// Where those say that they are who answered somewhere else.
+    /// Advertised addresses of nodes that responded at a different address.
     std::vector<PollTarget> m_advertisedTargets;
-    /// Who failed, and why.
+    /// Failure reasons by target.
     std::map<std::string, base::LocalizedText> m_failures;
 };
 

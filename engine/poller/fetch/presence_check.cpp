@@ -35,7 +35,8 @@ void PresenceCheck::startTcpPing(base::Instant now) {
 void PresenceCheck::finishUdpPing(PingCompleted result) {
     m_udpDone = true;
     if (m_context.knownMembers.tcpOnly(m_address)) {
-        // Found out only after it had been pinged: that nobody answers means nothing.
+        // The node turned out to be TCP-only after the ping was sent, so the UDP result is
+        // meaningless.
         return;
     }
     result.node = m_name;

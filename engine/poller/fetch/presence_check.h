@@ -10,31 +10,30 @@
 
 namespace swimscope::poller {
 
-/// The second way to somebody whose table can not be read: pings by name, by datagram and, where
-/// connections are taken, by stream. Together with how the table stayed away they tell a process
-/// that hangs from one without file handles, from blocked streams and from one that is not there.
-/// Each of the two gives one Pinged.
+/// Pings a node whose member list cannot be fetched, over UDP and, if it accepts connections, over
+/// TCP. Combined with the fetch error, the results distinguish a hung process, file descriptor
+/// exhaustion, blocked TCP and a stopped node. Each transport yields one PingCompleted event.
 class PresenceCheck {
 public:
-    /// Sends at once; a datagram that is lost is followed by others, `tries` in all. Whoever speaks
-    /// over TCP only gets none.
+    /// Sends the first UDP ping immediately and makes up to `tries` attempts. Sends no UDP pings to
+    /// a TCP-only node.
     PresenceCheck(base::Instant now, PollerContext& context, const base::Endpoint& address,
                   std::string name, unsigned tries);
 
-    /// Asks by stream too.
+    /// Also pings the node over TCP.
     void startTcpPing(base::Instant now);
     bool hasTcpPing() const { return m_stream != nullptr; }
 
     bool handleAck(base::Instant now, const wire::Ack& handleAck);
     bool handleSendError(const base::Endpoint& to, const io::NetworkError& error);
-    /// The ping by stream, where `id` is its stream; nothing otherwise.
+    /// Returns the TCP ping if it uses stream `id`, otherwise null.
     StreamPing* findPing(io::ExchangeId id);
-    /// To be called after every input.
+    /// Advances the check. Must be called after every input.
     void expire(base::Instant now);
     std::optional<base::Instant> deadline() const;
-    /// What has come of it since the last call.
+    /// Returns the results collected since the last call.
     std::vector<PingCompleted> takeResults() { return std::exchange(m_results, {}); }
-    /// Both ways have their result.
+    /// Returns true once all started pings have a result.
     bool isDone() const { return m_udpDone && (!m_stream || m_tcpReported); }
 
 private:

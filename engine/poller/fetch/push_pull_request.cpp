@@ -12,7 +12,7 @@ namespace {
 
 using Progress = wire::StreamDecoder::Progress;
 
-/// Of a peer's own words in a sentence of ours.
+/// Maximum length of peer-supplied text quoted in an error message.
 constexpr std::size_t kMaxQuotedLength = 160;
 
 }  // namespace
@@ -54,7 +54,7 @@ PushPullRequest::PushPullRequest(base::Instant now, PollerContext& context,
       m_address(address),
       m_timeout(timeout),
       m_requestedAt(now),
-      // The driver gives up dialling by itself; this only guards against one that forgets.
+      // The driver enforces the connect timeout. This deadline is only a fallback.
       m_deadline(now + 2 * timeout) {}
 
 void PushPullRequest::sendRequest(base::Instant now) {
@@ -136,7 +136,7 @@ void PushPullRequest::truncate(base::Instant now, const base::LocalizedText& rea
     }
 }
 
-/// Takes what can be read. An answer that shows nobody is no answer.
+/// A response without any decodable member is treated as a failure.
 void PushPullRequest::finishResponse(base::Instant now, FetchError errorKind,
                                      const base::LocalizedText& truncationReason) {
     FetchResponse response = parseFetchResponse(m_decoder->partialPushPull(), m_identities,
@@ -175,7 +175,7 @@ void PushPullRequest::fail(FetchError errorKind, base::LocalizedText reason) {
     finish();
 }
 
-/// Each fault of a stream as a sentence about whoever answered (protocol.md 2.4).
+/// Returns a description of the decoder fault (protocol.md 2.4).
 base::Phrase PushPullRequest::faultText() const {
     switch (m_decoder->fault()) {
         case wire::StreamFault::Undecryptable:

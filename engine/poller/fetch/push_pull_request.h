@@ -13,11 +13,11 @@
 
 namespace swimscope::poller {
 
-/// What it means that a connection did not come about.
+/// Maps a connection failure to a FetchError.
 FetchError toFetchError(io::Failure failure);
 
-/// One table: dial, ask with an empty push/pull, read what comes (protocol.md 6.5). Who answered is
-/// not in it.
+/// Fetches a member list by sending an empty push/pull and decoding the response (protocol.md 6.5).
+/// Does not identify the responding node.
 class PushPullRequest final : public TcpRequest {
 public:
     PushPullRequest(base::Instant now, PollerContext& context, IdentityCache& identities,
@@ -27,12 +27,13 @@ public:
     void ended(base::Instant now) override;
     void expire(base::Instant now) override;
     base::Instant deadline() const override { return m_deadline; }
-    /// Bytes held for an answer that is not whole yet.
+    /// Returns the number of bytes buffered for an incomplete response.
     std::size_t bufferedBytes() const { return m_decoder && !isDone() ? m_decoder->received() : 0; }
-    /// Ends the reading now; what came is shown as partial.
+    /// Ends the request and returns the data received so far as a partial view.
     void truncate(base::Instant now, const base::LocalizedText& reason);
 
-    /// When over: the answer without its observer, or nothing and `why`.
+    /// Returns the view, without an observer name, once the request is done. On failure, returns
+    /// nullopt; see reason().
     std::optional<MemberView>& view() { return m_view; }
     const base::LocalizedText& reason() const { return m_reason; }
     FetchError errorKind() const { return m_errorKind; }
@@ -42,7 +43,7 @@ private:
     void read(base::Instant now, base::BytesView bytes) override;
     void handleError(base::Instant now, const io::NetworkError& error) override;
     void handleProgress(base::Instant now, wire::StreamDecoder::Progress progress);
-    /// `how` counts when nothing can be shown.
+    /// Builds the view from the received data. Fails with `kind` if the data contains no rows.
     void finishResponse(base::Instant now, FetchError errorKind,
                         const base::LocalizedText& truncationReason);
     void fail(FetchError errorKind, base::LocalizedText reason);
@@ -61,7 +62,7 @@ private:
     FetchError m_errorKind = FetchError::Other;
 };
 
-/// "10 s", "1500 ms".
+/// Formats a duration as "10 s" or "1500 ms".
 std::string formatTimeout(base::Duration waited);
 
 }  // namespace swimscope::poller

@@ -8,19 +8,21 @@
 
 namespace swimscope::poller {
 
-/// Who answers at an address, as far as pings by name have told.
+/// Tracks which node responds at an address, based on named pings.
 struct ResponderHistory {
-    /// Who answered there last; "" when nobody could be named.
+    /// Name of the last responder. Empty if it could not be identified.
     std::string name;
-    /// Rounds in a row in which it was the same one.
+    /// Number of consecutive rounds with the same responder.
     unsigned matchCount = 0;
-    /// Where nobody could be named: everybody up to this name has been tried, among so many rows.
+    /// Progress of an unsuccessful name search: the last name tried and the size of the member list
+    /// at that time.
     std::string triedUpTo;
     std::size_t triedRowCount = 0;
-    /// It closed its stream without a byte, with dskit's transport and without.
+    /// True if the peer closed the connection without data on both the standard and the dskit
+    /// transport.
     bool closesOnBothTransports = false;
 
-    /// Takes in who answered to its name around a table, and whom that was tried with last.
+    /// Updates the history from a fetched view and the last name tried by the name search.
     void update(const MemberView& view, const std::string& lastTried) {
         if (!view.observer.empty()) {
             matchCount = name == view.observer ? matchCount + 1 : 1;
@@ -34,7 +36,8 @@ struct ResponderHistory {
         name = view.nameAfter;
     }
 
-    /// So often that one ping a round is enough to notice another one.
+    /// Returns true if the responder has been the same for long enough that one ping per round
+    /// suffices.
     bool isStable() const { return matchCount >= 2; }
 };
 

@@ -9,11 +9,11 @@
 
 namespace swimscope::poller {
 
-/// One ping that names a member, over a stream of its own. Only the member of that name answers;
-/// any other closes without a word (protocol.md 2.4).
+/// Sends one named ping on its own TCP connection. Only the node with that name acks; any other
+/// node closes the connection (protocol.md 2.4).
 class StreamPing final : public TcpRequest {
 public:
-    /// `patience` is for everything together.
+    /// `timeout` covers both connecting and waiting for the ack.
     StreamPing(base::Instant now, PollerContext& context, const base::Endpoint& address,
                std::string name, base::Duration timeout);
 
@@ -23,13 +23,13 @@ public:
     void expire(base::Instant now) override;
     base::Instant deadline() const override { return m_deadline; }
 
-    /// From the question to the ack; nothing when none came.
+    /// Returns the time from the ping to the ack, or nullopt if no ack arrived.
     const std::optional<base::Duration>& rtt() const { return m_rtt; }
-    /// When over: whoever is there answered with a table, as if it had not heard a name.
+    /// Returns true if the peer replied to the ping with a push/pull instead of an ack.
     bool ignoresNames() const { return m_ignoresNames; }
-    /// When over: nobody said anything, not even by closing.
+    /// Returns true if the peer neither responded nor closed the connection in time.
     bool timedOut() const { return m_timedOut; }
-    /// Why there was no connection.
+    /// Returns the error if the connection could not be established.
     const std::optional<io::NetworkError>& connectError() const { return m_connectError; }
 
 private:

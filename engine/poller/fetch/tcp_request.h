@@ -11,10 +11,11 @@
 
 namespace swimscope::poller {
 
-/// One stream that a watcher dials to ask one question. Destroying it closes the stream.
+/// Base class for one request on an outbound TCP connection. The destructor closes the connection.
 class TcpRequest {
 public:
-    /// Dials at once, and gives up dialling after `patience`. `name` is who is expected there.
+    /// Starts connecting immediately, with `timeout` as the connect timeout. `name` is the expected
+    /// node name.
     TcpRequest(PollerContext& context, const base::Endpoint& at, std::string_view name,
                base::Duration timeout)
         : m_context(context),
@@ -25,12 +26,12 @@ public:
     TcpRequest& operator=(const TcpRequest&) = delete;
 
     io::ExchangeId stream() const { return m_stream; }
-    /// Whether somebody took the connection.
+    /// Returns true if the peer accepted the connection.
     bool accepted() const { return m_accepted; }
     bool isDone() const { return m_done; }
-    /// Spoken through dskit's transport.
+    /// Returns true if the request uses dskit's TCP transport.
     bool tcpOnly() const { return m_tcpOnly; }
-    /// When the last byte came; long ago when none did.
+    /// Returns the time at which data last arrived, or Instant::min() if none has.
     base::Instant lastReceivedAt() const { return m_lastReceivedAt; }
 
     void opened(base::Instant now) {
@@ -51,7 +52,7 @@ public:
         }
     }
     virtual void ended(base::Instant now) = 0;
-    /// The stream is gone.
+    /// Handles a connection failure.
     void failed(base::Instant now, const io::NetworkError& error) {
         m_open = false;
         handleError(now, error);
@@ -60,7 +61,7 @@ public:
     virtual base::Instant deadline() const = 0;
 
 protected:
-    /// The connection stands: says what there is to say.
+    /// Sends the request. Called once the connection is established.
     virtual void sendRequest(base::Instant now) = 0;
     virtual void read(base::Instant now, base::BytesView bytes) = 0;
     virtual void handleError(base::Instant now, const io::NetworkError& error) = 0;

@@ -9,7 +9,7 @@ namespace swimscope::poller {
 namespace {
 
 constexpr double kSlowestRate = 0.001;
-/// So many asked in vain in a row are no chance, and then one in so many is asked.
+/// After kSlowdownThreshold consecutive failures, the rate is divided by kSlowdownFactor.
 constexpr std::size_t kSlowdownThreshold = 64;
 constexpr double kSlowdownFactor = 20;
 
@@ -29,7 +29,7 @@ std::optional<base::Instant> Throttle::nextSlotTime(base::Instant now) {
         return now;
     }
     const std::chrono::duration<double> wait((1 - m_tokens) / rate());
-    // Rounded up, so that the token is there when the time has come.
+    // Round up so that the token is available at the returned time.
     return now + std::chrono::duration_cast<base::Duration>(wait) + base::Duration(1);
 }
 

@@ -10,27 +10,28 @@
 
 namespace swimscope::poller {
 
-/// How gently hosts are asked: so many a second in all, so many at once, and a pause between two
-/// visits to one host.
+/// Limits the overall fetch rate, the number of concurrent fetches and the fetch frequency per
+/// host.
 class Throttle {
 public:
     explicit Throttle(const PollerOptions& options);
 
-    /// The earliest instant at which one more visit may begin, to anybody; nothing while as many as
-    /// allowed go on.
+    /// Returns the earliest time at which another fetch may start, or nullopt while all slots are
+    /// in use.
     std::optional<base::Instant> nextSlotTime(base::Instant now);
-    /// The earliest instant at which this host may be visited, other hosts aside.
+    /// Returns the earliest time at which `host` may be contacted again, ignoring the global
+    /// limits.
     base::Instant hostReadyAt(const base::Endpoint& host) const;
 
-    /// Takes a slot.
+    /// Acquires a slot and consumes one rate token.
     void acquire(base::Instant now);
-    /// Gives it back: the visit is over, or does nothing but wait.
+    /// Releases a slot when a fetch has finished or become idle.
     void release() { m_active -= m_active > 0 ? 1 : 0; }
-    /// Somebody has answered; or somebody has not who never did. After many of the latter in a row
-    /// the next ones will hardly answer either, and are asked less often.
+    /// Record a response, or a failure of a node without a current view. The rate is reduced after
+    /// many consecutive failures.
     void recordSuccess() { m_consecutiveFailures = 0; }
     void recordFailure() { ++m_consecutiveFailures; }
-    /// The host is left alone for a while from now on.
+    /// Blocks further fetches from `host` for PollerOptions::minInterval.
     void startCooldown(base::Instant now, const base::Endpoint& host);
 
     std::size_t active() const { return m_active; }

@@ -6,8 +6,8 @@
 
 namespace swimscope::poller {
 
-/// Questions in the words of the cluster's application, handed to one member by datagram, and what
-/// comes back. What the words mean is known to whoever wrote them.
+/// Sends application-level queries to a member over UDP and emits the responses. The payloads are
+/// opaque to this class.
 class AppQueryActivity final : public Activity {
 public:
     using Activity::Activity;

@@ -10,7 +10,7 @@ namespace swimscope::poller {
 
 namespace {
 
-/// FNV-1a; a length goes before each part, so that parts do not run into each other.
+/// FNV-1a hasher. Each field is prefixed with its length to keep field boundaries unambiguous.
 class FieldHasher {
 public:
     explicit FieldHasher(std::uint64_t seed) : m_value(14695981039346656037ull ^ seed) {}

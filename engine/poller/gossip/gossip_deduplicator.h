@@ -10,17 +10,16 @@
 
 namespace swimscope::poller {
 
-/// Tells the first hearing of a gossip message from the next ones. Remembers digests, the last
-/// kMaxGossip of them, and of each at most kMaxGossipSenders who told it: beyond these a gossip
-/// message counts as new again, and a teller as known.
+/// Detects repeated gossip messages. Stores digests of the last kMaxGossip messages; an older
+/// message counts as new again. Counts at most kMaxGossipSenders senders per message.
 class GossipDeduplicator {
 public:
-    /// Fills in `first` and `tellers`.
+    /// Records the message and sets its `isFirst` and `senderCount` fields.
     void record(GossipReceived& gossip);
     std::size_t size() const { return m_known.size(); }
 
 private:
-    /// Of the message; wide enough that two do not meet by chance.
+    /// 128-bit message hash, wide enough to rule out accidental collisions.
     struct Digest {
         std::uint64_t a = 0;
         std::uint64_t b = 0;

@@ -113,7 +113,7 @@ void GossipSampler::stop(base::Instant) {
     m_retryQueue.clear();
 }
 
-/// Every other ping at most is out of turn.
+/// Returns the next member to ping. At most every second ping is a retry.
 const KnownMember* GossipSampler::nextTarget() {
     while (!std::exchange(m_lastWasRetry, false) && !m_retryQueue.empty()) {
         const KnownMember* retry = context().knownMembers.find(m_retryQueue.front());
@@ -191,7 +191,7 @@ void GossipSampler::expire(base::Instant now) {
     }
     if (m_id && now >= m_next) {
         pingNext(now);
-        // What was slept through is not caught up.
+        // Skip missed intervals to avoid a burst after a suspend.
         m_next = std::max(m_next + m_interval, now);
         if (m_next == now) {
             m_next = now + m_interval;

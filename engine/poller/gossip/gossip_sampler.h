@@ -13,10 +13,10 @@
 
 namespace swimscope::poller {
 
-/// A live feed: the living are pinged in turn, and gossip rides on their acks. Its price is one
-/// retransmission of each broadcast that comes, at whoever sends it, so its rate has a cap. Nothing
-/// is made up for after a pause: a laptop that wakes sends no burst. Whose ping was lost is pinged
-/// again out of turn, between the others, so that chance and a blocked port are soon told apart.
+/// Collects piggybacked gossip by pinging the live members in turn. Each ack consumes one
+/// retransmission of every broadcast that it carries, so the rate is capped. Pings missed during a
+/// system suspend are not sent later. Unacked pings are retried out of order to distinguish packet
+/// loss from a blocked port quickly.
 class GossipSampler final : public Activity {
 public:
     using Activity::Activity;
@@ -44,9 +44,9 @@ private:
     std::optional<PollerCommandId> m_id;
     base::Duration m_interval{};
     base::Instant m_next{};
-    /// Who was pinged last.
+    /// Name of the last member pinged in round-robin order.
     std::string m_last;
-    /// How often in a row an ack did not come, and who is to be pinged again for it.
+    /// Consecutive missed acks per member, and the members queued for a retry.
     std::map<std::string, std::uint32_t> m_missed;
     std::deque<std::string> m_retryQueue;
     bool m_lastWasRetry = false;
@@ -54,8 +54,8 @@ private:
     GossipDeduplicator m_deduplicator;
 };
 
-/// Reads a gossip message into a Heard without its teller; nothing, and `why`, when it can not be
-/// read.
+/// Decodes a gossip message, leaving the sender fields unset. On failure, returns nullopt and sets
+/// `reason`.
 std::optional<GossipReceived> decodeGossip(wire::MessageType type, base::BytesView body,
                                            base::LocalizedText& reason);
 

@@ -8,12 +8,12 @@ namespace swimscope::poller {
 
 namespace {
 
-/// Longer than the longest probe timeout that is usual: 3 s, of memberlist's WAN profile.
+/// Exceeds the longest common probe timeout (3 s in memberlist's WAN profile).
 constexpr base::Duration kReplyTimeout = std::chrono::seconds(5);
 constexpr unsigned kAttempts = 2;
-/// Between two looks whether anybody is known by now.
+/// Retry interval while fewer than two members are known.
 constexpr base::Duration kMemberRecheckInterval = std::chrono::seconds(1);
-/// Tasks that wait for their own helper while others go on.
+/// Maximum number of tasks deferred because their helper is rate limited.
 constexpr std::size_t kMaxDeferredTasks = 256;
 constexpr const char* kToken = "swimscope-link-";
 
@@ -108,7 +108,7 @@ void ConnectivityActivity::reportResult(base::Instant now, bool ok, base::Phrase
     m_nextRound = now + m_interval;
 }
 
-/// Does what may be done now, through as many parts of the round as are over.
+/// Sends the probes that are due and advances through all completed phases.
 void ConnectivityActivity::advance(base::Instant now) {
     if (m_phase == Phase::Waiting && now >= m_nextRound) {
         beginRound(now);
@@ -164,7 +164,7 @@ std::optional<LinkTask> ConnectivityActivity::takeReady(base::Instant now) {
             m_round.advance();
             return next;
         }
-        // A helper that was asked for something else must not hold up all the others.
+        // Defer the task so that one rate-limited helper does not block the round.
         if (m_tasks.size() >= kMaxDeferredTasks) {
             return std::nullopt;
         }
@@ -181,7 +181,8 @@ std::optional<base::Instant> ConnectivityActivity::readyAt(base::Instant now) co
     };
     for (const LinkTask& task : m_tasks) {
         consider(task.helper());
-        // It gets no earlier, and this is asked after every event.
+        // No task can be ready before the global limit. Return early, because this runs after every
+        // event.
         if (first <= context().probeLimiter.globalReadyAt()) {
             return first;
         }
@@ -226,7 +227,7 @@ void ConnectivityActivity::planDirections(std::size_t a, std::size_t b) {
     m_tasks.push_back({b, a, 1, /*oneWay=*/true});
 }
 
-/// Of those of whom only one does not reach the other.
+/// Schedules one-way tests for pairs in which only one of the two probes failed.
 void ConnectivityActivity::planRemainingDirections() {
     for (const auto& [pair, link] : m_failed) {
         planDirections(pair.first, pair.second);
@@ -261,7 +262,7 @@ bool ConnectivityActivity::handlePing(base::Instant, const base::Endpoint&,
     probe->pingReceived = true;
     const LinkMembers::Member& from = m_members[probe->task.from];
     const LinkMembers::Member& to = m_members[probe->task.to];
-    // Twice, for one may get lost on our side of the test.
+    // Send twice, because the packet from this host may itself be lost.
     for (int i = 0; i < 2; ++i) {
         ++context().pings;
         context().sender.pingWithReplyTo(from.address, ping.seqNo, from.name, to.address, to.name);
@@ -303,7 +304,7 @@ void ConnectivityActivity::handleProbeNack(base::Instant now, const PendingProbe
         return;
     }
     if (probe.task.oneWay) {
-        // Without its ping to us there was nothing that could have been answered.
+        // The one-way test is valid only if the helper's ping reached this host.
         if (probe.pingReceived) {
             emitOneWayResult(probe, /*delivers=*/false);
         }

@@ -14,16 +14,16 @@
 
 namespace swimscope::poller {
 
-/// Borrowed pings: every living member is asked to ping every other. A round has three parts.
+/// Measures connectivity by asking every live member to probe every other member. A round has three
+/// phases:
 ///
-/// 1. Each member is pinged by ourselves: what a helper's answer takes, less this, is between the
-///    helper and its target.
-/// 2. Each pair is asked for. A nack or silence is believed when it comes twice.
-/// 3. Where two do not reach each other, each of its directions is tried alone, if Options::self is
-/// known: `to` is
-///    asked to ping us, which shows the number that it waits for, and `from` gets a ping with that
-///    number whose ack is to go to `to`. What `to` then relays to us says whether it arrived. A
-///    ping alone can not tell, because its ack needs the other direction.
+/// 1. Ping each member directly. This round-trip time is later subtracted from the indirect probe
+///    times.
+/// 2. Request an indirect probe for each pair. A nack or timeout must occur twice to count.
+/// 3. For failed pairs, test each direction separately if PollerOptions::self is set. `to` is asked
+///    to ping this host, which reveals the sequence number that it waits for. `from` then gets a
+///    ping with that number and with `to` as the reply address. If `to` relays the ack, the
+///    direction works. A normal ping cannot show this, because it needs both directions.
 class ConnectivityActivity final : public Activity {
 public:
     using Activity::Activity;
@@ -42,7 +42,8 @@ private:
     struct PendingProbe {
         LinkTask task;
         base::Instant sentAt{};
-        /// Of a direction: who its ping is for, and whether it came.
+        /// For one-way tests: the target name that identifies the helper's ping, and whether that
+        /// ping arrived.
         std::string token;
         bool pingReceived = false;
     };
@@ -55,10 +56,11 @@ private:
 
     void beginRound(base::Instant now);
     void endRound(base::Instant now);
-    /// Ends it with what came of it, or waits for the next one.
+    /// Emits the round's result, then completes the command or schedules the next round.
     void reportResult(base::Instant now, bool ok, base::Phrase text);
     void advance(base::Instant now);
-    /// The first task that may leave now, or when one may.
+    /// takeReady() removes the first task that the rate limit allows now. readyAt() returns the
+    /// time at which one will be allowed.
     std::optional<LinkTask> takeReady(base::Instant now);
     std::optional<base::Instant> readyAt(base::Instant now) const;
     void sendReadyProbes(base::Instant now);
@@ -82,13 +84,13 @@ private:
     LinkMembers m_members{context()};
 
     LinkRound m_round;
-    /// Second tries, and directions.
+    /// Retries, deferred probes and one-way tests.
     std::deque<LinkTask> m_tasks;
     PendingAcks<PendingProbe> m_pending;
     using Pair = std::pair<std::size_t, std::size_t>;
-    /// At most kMaxFailedLinks.
+    /// Failed links of this round, at most kMaxFailedLinks.
     std::map<Pair, LinkProbed> m_failed;
-    /// Whose directions are tried, the smaller number first.
+    /// Pairs with scheduled one-way tests, lower index first.
     std::set<Pair> m_planned;
     Counts m_counts;
 };

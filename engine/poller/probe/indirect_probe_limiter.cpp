@@ -30,7 +30,8 @@ base::Instant IndirectProbeLimiter::readyAt(base::Instant now, const base::Endpo
 }
 
 void IndirectProbeLimiter::recordRequest(base::Instant now, const base::Endpoint& helper) {
-    // Whoever was asked longest ago is not told apart: a crowd this large has changed altogether.
+    // Clear the table instead of evicting the oldest entry. This many helpers means that the
+    // membership has changed completely.
     if (m_helpers.size() >= kMaxHosts && !m_helpers.contains(helper)) {
         m_helpers.clear();
     }

@@ -10,19 +10,20 @@
 
 namespace swimscope::poller {
 
-/// How often members may be asked to ping somebody for us, each and all together. Whoever borrows,
-/// for links or for pulses, asks here first. Remembers at most kMaxHosts helpers.
+/// Rate limiter for indirect probe requests, per helper and overall. Shared by connectivity
+/// measurement and reverse probes. Tracks at most kMaxHosts helpers.
 class IndirectProbeLimiter {
 public:
     explicit IndirectProbeLimiter(const PollerOptions& options);
 
-    /// Before this nobody may be asked.
+    /// Returns the earliest time at which the overall limit allows another request.
     base::Instant globalReadyAt() const { return m_ready; }
-    /// When this helper may be asked; `now` or later.
+    /// Returns the earliest time, not before `now`, at which a request may be sent to `helper`.
     base::Instant readyAt(base::Instant now, const base::Endpoint& helper) const;
-    /// Counts a request that leaves.
+    /// Records that a request was sent to `helper`.
     void recordRequest(base::Instant now, const base::Endpoint& helper);
-    /// Requests to this helper so far: as many of its pings are not its own.
+    /// Returns the number of requests sent to `helper`. Each request causes one ping that is not
+    /// part of the helper's own probing.
     std::uint64_t requestCount(const base::Endpoint& helper) const;
 
 private:
@@ -37,7 +38,8 @@ private:
     std::map<base::Endpoint, Helper> m_helpers;
 };
 
-/// The time between two things that happen `perSecond` times a second; an hour when never.
+/// Returns the interval for a rate of `perSecond` events per second, capped at one hour. A rate of
+/// 0 yields one hour.
 base::Duration intervalForRate(double perSecond);
 
 }  // namespace swimscope::poller

@@ -10,35 +10,36 @@
 
 namespace swimscope::poller {
 
-/// Who takes part in a round of links, and our own round trip to each: every one is pinged by
-/// ourselves, up to three times, at the rate of all borrowed pings.
+/// The nodes that take part in a connectivity round, with the round-trip time from this host to
+/// each. Pings each node up to three times, at the overall indirect probe rate.
 class LinkMembers {
 public:
     struct Member {
         std::string name;
         base::Endpoint address;
-        /// Nothing when it answered no ping.
+        /// Nullopt if the node acked no ping.
         std::optional<base::Duration> rtt;
     };
 
     explicit LinkMembers(PollerContext& context) : m_context(context) {}
 
-    /// Takes in everybody who lives now, or of these names only; pings leave with expire().
+    /// Selects all live nodes, or only those in `nodeNames` if it is not empty. The pings are sent
+    /// by expire().
     void collect(base::Instant now, const std::set<std::string>& nodeNames);
     void clear();
 
     std::size_t size() const { return m_members.size(); }
     const Member& operator[](std::size_t index) const { return m_members[index]; }
-    /// Whether contacts still say that it lives.
+    /// Returns true if the node is still reported as live.
     bool isLive(std::size_t index) const;
 
-    /// Every member has answered or been given up.
+    /// Returns true once every node has acked or used up its attempts.
     bool isDone() const { return m_pingedCount == m_members.size() && m_pending.empty(); }
     bool hasAnyAck() const {
         return std::any_of(m_members.begin(), m_members.end(),
                            [](const Member& member) { return member.rtt.has_value(); });
     }
-    /// True when it was for one of these pings.
+    /// Returns true if the ack matches a pending baseline ping.
     bool handleAck(base::Instant now, const wire::Ack& handleAck);
     void expire(base::Instant now);
     std::optional<base::Instant> deadline() const;

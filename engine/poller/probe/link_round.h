@@ -5,28 +5,29 @@
 
 namespace swimscope::poller {
 
-/// A pair to be tried, and for which time; the numbers are places in a list of members.
+/// One probe attempt for a pair of nodes. `from` and `to` are indexes into the round's member list.
 struct LinkTask {
     std::size_t from = 0;
     std::size_t to = 0;
     unsigned attempt = 1;
-    /// Not whether `from` gets an answer of `to`, but whether what it sends arrives there.
+    /// If true, tests only whether packets from `from` arrive at `to`, not the full round trip.
     bool oneWay = false;
 
-    /// Who is asked: one direction is tried by the one that it ends at.
+    /// Returns the node that receives the indirect probe request. For a one-way test, this is the
+    /// destination.
     std::size_t helper() const { return oneWay ? to : from; }
     LinkTask retry() const { return {from, to, attempt + 1, oneWay}; }
 };
 
-/// The ordered pairs of `members` in an order in which each helper is used once before any is used
-/// again: first everybody and the next one, then everybody and the one after that.
+/// Iterates over all ordered pairs of `members` nodes, using each helper once before reusing any:
+/// first all pairs (i, i+1), then (i, i+2), and so on.
 class LinkRound {
 public:
     LinkRound() = default;
     explicit LinkRound(std::size_t members) : m_members(members) {}
 
     std::size_t pairs() const { return m_members < 2 ? 0 : m_members * (m_members - 1); }
-    /// The next pair, which stays the next one until it is passed.
+    /// Returns the current pair without advancing, or nullopt at the end.
     std::optional<LinkTask> next() const {
         if (m_index >= pairs()) {
             return std::nullopt;

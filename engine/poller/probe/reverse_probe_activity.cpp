@@ -10,12 +10,12 @@ namespace swimscope::poller {
 
 namespace {
 
-/// Longer than the longest probe timeout that is usual: 3 s, of memberlist's WAN profile.
+/// Exceeds the longest common probe timeout (3 s in memberlist's WAN profile).
 constexpr base::Duration kNackTimeout = std::chrono::seconds(5);
-/// Between two looks whether anybody is known by now.
+/// Retry interval while no pingable member is known.
 constexpr base::Duration kEmptyRetryInterval = std::chrono::seconds(1);
 constexpr const char* kReverseProbeToken = "swimscope-pulse-";
-/// So many requests without a ping, from the first on, are worth a sentence.
+/// A warning is emitted if this many initial requests produce no ping.
 constexpr std::size_t kMissesBeforeWarning = 3;
 
 }  // namespace
@@ -110,15 +110,16 @@ bool ReverseProbeActivity::handlePing(base::Instant now, const base::Endpoint& f
     return true;
 }
 
-/// With the pulse before.
+/// Derives the probe rate and detects restarts by comparison with the member's previous reverse
+/// probe.
 void ReverseProbeActivity::compareWithPrevious(base::Instant now, std::uint32_t number,
                                                PendingProbe& pending) {
     ReverseProbeReceived& result = pending.result;
     const auto found = m_last.find(pending.name);
     if (found != m_last.end()) {
         const PreviousProbe& last = found->second;
-        // After a gap in the network the ping for an older request may come behind that for a
-        // newer.
+        // Ignore a reordered ping. After a network outage, the ping for an older request may arrive
+        // late.
         if (number - last.number > std::numeric_limits<std::uint32_t>::max() / 2) {
             return;
         }
@@ -127,7 +128,8 @@ void ReverseProbeActivity::compareWithPrevious(base::Instant now, std::uint32_t 
         if (!result.restarted && counted && now > last.time) {
             const std::uint64_t all = result.seqNo - last.seqNo;
             const std::uint64_t requested = pending.requests - last.requests;
-            // With fewer pings than we asked for, it was started anew and has overtaken its number.
+            // Fewer pings than requests means that the node restarted and has already passed its
+            // old sequence number.
             if (all >= requested) {
                 result.probeCount =
                     ProbeCount{static_cast<double>(all - requested), now - last.time};
@@ -146,7 +148,7 @@ bool ReverseProbeActivity::handleNack(base::Instant now, const base::Endpoint&,
         return false;
     }
     if (pending->pingedAt) {
-        // The ping and the nack took the same way to us.
+        // The ping and the nack take the same path, so the network latency cancels out.
         pending->result.probeTimeout = now - *pending->pingedAt;
     }
     finish(*pending);

@@ -10,10 +10,10 @@
 
 namespace swimscope::poller {
 
-/// Asks the living in turn to ping us. The ping shows the member's name, the address that it
-/// believes to have, and the number of its pings so far: its slope is how often the member probes,
-/// and a fall is a new process. It is not answered, so the nack that follows shows its probe
-/// timeout; a pulse is told when that has come, or is overdue.
+/// Asks each live member in turn to ping this host. The ping reveals the member's name, advertised
+/// address and sequence number. The growth of the sequence number gives the probe rate, and a
+/// decrease indicates a restart. The ping is not acked, so the following nack reveals the member's
+/// probe timeout. The result is emitted when the nack arrives or times out.
 class ReverseProbeActivity final : public Activity {
 public:
     using Activity::Activity;
@@ -30,9 +30,9 @@ private:
     struct PendingProbe {
         std::string name;
         std::string token;
-        /// Requests to the member before and with this one.
+        /// Number of requests sent to the member, including this one.
         std::uint64_t requests = 0;
-        /// When its ping came.
+        /// Arrival time of the member's ping.
         std::optional<base::Instant> pingedAt;
         ReverseProbeReceived result;
     };
@@ -40,7 +40,7 @@ private:
         std::uint32_t seqNo = 0;
         std::uint64_t requests = 0;
         base::Instant time{};
-        /// Our number of the request.
+        /// Sequence number of the poller's request.
         std::uint32_t number = 0;
     };
 
@@ -51,7 +51,7 @@ private:
     std::optional<PollerCommandId> m_id;
     base::Duration m_interval{};
     base::Instant m_next{};
-    /// Who was asked last.
+    /// Name of the most recently probed member.
     std::string m_lastTarget;
     PendingAcks<PendingProbe> m_pending;
     std::map<std::string, PreviousProbe> m_last;

@@ -12,28 +12,29 @@
 
 namespace swimscope::session {
 
-/// What runs beside a lab's own run, in slices that it is given: the rival that it is compared
-/// with, the run that an update is followed in, and the one that a trace is made of. They lag
-/// rather than make anybody wait.
+/// Advances the auxiliary simulations of a lab in time slices: the comparison run, the run that
+/// tracks the dissemination of an update, and the run that records a trace. They fall behind the
+/// main run instead of blocking it.
 class BackgroundRuns {
 public:
-    /// An error is one sentence, and nothing has changed.
+    /// Starts a comparison run with different options. On error the state is unchanged.
     base::Status compare(const sim::SavedRun& run, const sim::OptionMap& options,
                          const sim::Timeline& timeline);
     void stopComparing();
     void follow(const sim::Mark& mark, const sim::Timeline& timeline);
     void stopFollowing();
-    /// The host must be there.
+    /// Starts or updates the message trace. The host named by `window` must exist.
     void startTrace(const sim::TraceWindow& window, const sim::Timeline& timeline);
     void stopTrace();
 
-    /// Goes on for a slice.
+    /// Advances each background run by one time slice.
     void work(const sim::Timeline& timeline, net::Loop& loop);
-    /// There is more to do.
+    /// Returns true if a background run has work left.
     bool isBusy() const { return m_busy; }
-    /// What is shown is not how things stand.
+    /// Returns true if the published snapshots are out of date.
     bool isStale() const { return m_stale; }
-    /// Puts what there is to see into a picture; makes it anew now and then, and when all is done.
+    /// Copies the snapshots into `frame`. Stale snapshots are rebuilt periodically and when all
+    /// work has finished.
     void fillFrame(const sim::Timeline& timeline, base::Instant wall, sim::LabFrame& frame);
 
 private:
@@ -43,7 +44,7 @@ private:
     std::shared_ptr<const sim::LabDissemination> m_disseminationSnapshot;
     std::unique_ptr<sim::TraceRecorder> m_recorder;
     std::shared_ptr<const sim::MessageTrace> m_traceSnapshot;
-    /// Where the lab's own run was last.
+    /// Position of the main run at the last call to work().
     sim::RunPosition m_position;
     base::Instant m_snapshotTime{};
     bool m_busy = false;

@@ -16,27 +16,28 @@
 
 namespace swimscope::session {
 
-/// Keeps what was decided since the last picture and puts into words what the next one shows, and
-/// no more than that.
+/// Collects the protocol decisions made since the last frame. It generates explanations only for
+/// those that the next frame displays.
 class LabDecisionLog {
 public:
-    /// Who an observer is, at the time of explaining.
+    /// Information about the deciding node at the time the explanation is generated.
     struct NodeContext {
         std::string name;
         const swim::Options* options = nullptr;
-        /// Who is found at an address; empty for strangers.
+        /// Returns the name of the host at an address, or an empty string if the address is
+        /// unknown.
         std::function<std::string(const base::Endpoint&)> nameAt;
-        /// What its node is called, where that is not `name`.
+        /// The memberlist node name, if it differs from `name`.
         std::string nodeName = {};
     };
     using ContextLookup = std::function<NodeContext(sim::HostId observer)>;
 
-    /// Takes what is a decision.
+    /// Stores the entry if its event is a protocol decision, and ignores it otherwise.
     void add(sim::Decision decision);
     void clear();
-    /// What was decided before instead of what is kept: from another viewpoint or after a jump.
+    /// Replaces the log with earlier decisions, after a viewpoint change or a seek.
     void assign(std::vector<sim::Decision> decisions);
-    /// The last steps, oldest first.
+    /// Explains the pending decisions and returns the most recent steps, oldest first.
     std::shared_ptr<const std::vector<sim::LabDecision>> explain(const ContextLookup& findContext);
 
     std::shared_ptr<const std::vector<sim::LabDecision>> steps() const { return m_steps; }
@@ -47,7 +48,7 @@ private:
         bool explain(const ContextLookup& findContext);
 
         std::deque<sim::Decision> unexplained;
-        /// By the number of each, which grows.
+        /// Explained steps with their increasing sequence numbers.
         std::deque<std::pair<std::uint64_t, sim::LabDecision>> steps;
     };
 

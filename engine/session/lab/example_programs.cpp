@@ -8,7 +8,7 @@ namespace swimscope::session {
 
 namespace {
 
-/// As a string of Python, Go and C++ alike.
+/// Formats text as a string literal that is valid in Python, Go and C++.
 std::string toStringLiteral(std::string_view text) {
     std::string literal = "\"";
     for (const char c : text) {
@@ -24,7 +24,8 @@ std::string toStringLiteral(std::string_view text) {
     return literal + "\"";
 }
 
-/// Each source names the lab and then its label as the first two strings in its code.
+/// Substitutes the lab's address and label, which are the first two string literals in each example
+/// source.
 std::string fillTemplate(std::string_view source, const std::string& address,
                          const std::string& label) {
     constexpr std::string_view kAddress = "\"127.0.0.1:17946\"";

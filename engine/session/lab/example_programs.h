@@ -7,10 +7,10 @@
 
 namespace swimscope::session {
 
-/// A file of engine/examples/guest, as it stands there; empty for another name.
+/// Returns the content of a file in engine/examples/guest, or an empty string for an unknown name.
 std::string_view exampleSource(std::string_view file);
 
-/// The programs that can join a lab of these settings at that address, with address and label
+/// Returns example programs that can join a lab with these settings, with the address and label
 /// filled in.
 std::vector<sim::ExampleProgram> examplePrograms(const LabSettings& settings,
                                                  const base::Endpoint& endpoint);

@@ -10,7 +10,7 @@ namespace swimscope::session {
 
 namespace {
 
-/// Nothing for a number that memberlist does not know.
+/// Converts a reported state. Returns nullopt for a value that memberlist does not define.
 std::optional<swim::State> toMemberState(poller::ReportedState state) {
     switch (state) {
         case poller::ReportedState::Alive:
@@ -27,7 +27,7 @@ std::optional<swim::State> toMemberState(poller::ReportedState state) {
     return std::nullopt;
 }
 
-/// What the observer's table says of all hosts, where that is not that they live.
+/// Appends an entry for each host that the observer's member view does not report as alive.
 void addReportedStates(const sim::GroundTruth& truth, sim::HostId observer,
                        const poller::MemberView& view, std::vector<sim::LabReportedState>& states) {
     for (std::size_t i = 0; i < truth.size(); ++i) {
@@ -107,7 +107,7 @@ void ExternalNodeMonitor::fetchMemberLists() {
     }
 }
 
-/// Programs on one computer always reach each other, so that only a network is worth it.
+/// Does nothing in a loopback lab, because programs on the same host can always reach each other.
 void ExternalNodeMonitor::measureConnectivity() {
     std::set<std::string> present;
     for (const auto& [id, node] : m_pollStates) {
@@ -158,7 +158,8 @@ void ExternalNodeMonitor::onView(const poller::MemberViewRef& view) {
     }
 }
 
-/// Whoever shares a computer with the other one, or with the lab, needs no network for it.
+/// Returns true if the two nodes and the lab run on three different hosts. Only such pairs test the
+/// network.
 bool ExternalNodeMonitor::areOnSeparateHosts(const std::string& from, const std::string& to) const {
     const auto addressOf = [this](const std::string& name) {
         const sim::HostId id = m_world.truth().find(name);
@@ -169,7 +170,8 @@ bool ExternalNodeMonitor::areOnSeparateHosts(const std::string& from, const std:
     return a != b && a != m_address && b != m_address;
 }
 
-/// A round begins with one pair of each guest, so that the first answers are a fair sample.
+/// Detects client isolation. A round starts with one pair per external node, so the first results
+/// are a fair sample.
 void ExternalNodeMonitor::evaluateLinks(sim::LabExternalNodes& snapshot) const {
     std::size_t pairs = 0;
     std::size_t unreachable = 0;

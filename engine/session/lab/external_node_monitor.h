@@ -16,25 +16,25 @@
 
 namespace swimscope::session {
 
-/// What a live lab learns of programs from outside by asking them: it reads their tables and, where
-/// it is open to a network, lets them ping each other. It does so on sockets of its own, past all
-/// that a person puts between nodes, and announces nothing. Lives on the loop's thread.
+/// Monitors the external nodes of a live lab. It fetches their member lists and, if the lab is open
+/// to a network, measures the connectivity between them. It uses its own sockets, bypasses injected
+/// faults and never joins. Runs on the loop thread.
 class ExternalNodeMonitor {
 public:
-    /// The network keeps the guests apart, or no longer does: one sentence.
+    /// Called with a message when client isolation between the external nodes is detected or ends.
     using IsolationHandler = std::function<void(bool isolated, base::Phrase text)>;
 
-    /// The world outlives it.
+    /// `world` must outlive the monitor.
     ExternalNodeMonitor(net::Loop& loop, const sim::LabWorld& world, IsolationHandler onIsolation);
     ~ExternalNodeMonitor();
 
-    /// On that address of this computer. An error is one sentence.
+    /// Binds the monitor's sockets to a local address.
     base::Status bind(const base::IpAddress& address);
     void start();
-    /// Asks nobody any more.
+    /// Stops polling.
     void close();
 
-    /// Never null; another one when something has changed.
+    /// Returns the current snapshot; never null. The pointer changes only when the content does.
     const std::shared_ptr<const sim::LabExternalNodes>& externalNodes() const { return m_snapshot; }
 
 private:
@@ -61,9 +61,10 @@ private:
     std::unique_ptr<poller::Poller> m_poller;
     std::unique_ptr<net::Driver> m_driver;
     std::map<sim::HostId, PollState> m_pollStates;
-    /// Whether the first reaches the second.
+    /// For each pair of nodes, whether the first can reach the second.
     std::map<Pair, bool> m_links;
-    /// Who was asked last time, and when that began; the command that still goes on, 0 is none.
+    /// Nodes and start time of the last connectivity measurement, and the ID of the one in progress
+    /// (0 if none).
     std::set<std::string> m_measured;
     base::Instant m_measuredAt{};
     poller::PollerCommandId m_measuring = 0;
@@ -71,7 +72,7 @@ private:
     std::shared_ptr<const sim::LabExternalNodes> m_snapshot =
         std::make_shared<const sim::LabExternalNodes>();
     std::vector<poller::PollerEvent> m_events;
-    /// Expires with the watch, for what is still planned then.
+    /// Lifetime guard for timers that fire after the monitor is closed or destroyed.
     std::shared_ptr<ExternalNodeMonitor*> m_alive = std::make_shared<ExternalNodeMonitor*>(this);
 };
 

@@ -13,7 +13,7 @@ namespace swimscope::session {
 
 namespace {
 
-/// Calls `each` with every node of ours that runs.
+/// Calls `visit` for every running lab node, excluding external nodes.
 template <typename Visitor>
 void forEachNode(const sim::LabWorld& world, Visitor visit) {
     for (std::size_t i = 0; i < world.truth().size(); ++i) {
@@ -34,8 +34,8 @@ const swim::Node* viewpointNode(const sim::LabWorld& world, sim::HostId viewpoin
     return known ? world.node(viewpoint) : nullptr;
 }
 
-/// What a host's node knows of itself, or else the first one that lists it; of very many, some are
-/// asked.
+/// Returns the host's own member entry, or else the entry of the first node that lists it. Searches
+/// at most 128 nodes.
 std::optional<swim::Member> findMember(const sim::LabWorld& world, sim::HostId id) {
     constexpr std::size_t kMaxSearched = 128;
     const std::string& name = world.truth().host(id).name;
@@ -51,8 +51,9 @@ std::optional<swim::Member> findMember(const sim::LabWorld& world, sim::HostId i
     return row;
 }
 
-/// Of a program from outside nothing is known but what our nodes believe; one that they have
-/// forgotten was dead before. Who still suspects it while others hold it dead has not heard it yet.
+/// Infers the actual state of an external node from the lab nodes' verdict, the only information
+/// available. A reaped node was dead before. If some nodes suspect it and others mark it dead, the
+/// former have not received the update yet.
 HostStatus inferExternalState(const LabNode& node) {
     constexpr auto kDead = static_cast<std::size_t>(swim::State::Dead);
     switch (node.verdict.verdict) {
@@ -69,7 +70,8 @@ HostStatus inferExternalState(const LabNode& node) {
     return node.truth;
 }
 
-/// From everybody's view: the common verdicts, and the suspicions that end first.
+/// Fills in the all-nodes viewpoint: each node's combined verdict and its earliest-expiring
+/// suspicion.
 void fillCombinedView(const sim::LabWorld& world, const std::vector<LabReportedState>& states,
                       std::vector<LabNode>& nodes) {
     for (LabNode& node : nodes) {
@@ -142,7 +144,8 @@ void fillMetrics(const sim::LabWorld& world, const sim::LabJournal& notes, LabFr
     frame.refutations = world.statistics().refutations();
 }
 
-/// A host that no running node lists any more, as it was made.
+/// Builds a member entry from the initial configuration of a host that all running nodes have
+/// reaped.
 swim::Member makeReapedMember(const sim::LabWorld& world, sim::HostId id) {
     swim::Member member;
     member.identity = swim::Identity::create({world.truth().host(id).name,
@@ -161,7 +164,7 @@ std::vector<swim::Member> viewpointMembers(const sim::LabWorld& world, const sim
         return node != nullptr ? node->members() : std::vector<swim::Member>();
     }
     VerdictCalculator verdicts = makeVerdictCalculator(world, notes);
-    // What was noted last of each: about when most came to believe what they do.
+    // The latest mark of each host approximates when most nodes adopted its current state.
     std::vector<base::Instant> since(world.truth().size() + 1);
     for (const sim::Mark& mark : notes.marks()) {
         if (mark.host < since.size()) {

@@ -10,14 +10,13 @@
 
 namespace swimscope::session {
 
-/// Makes frames of a lab's world. Keeps what has not changed since the last one, so that frames
-/// share it.
+/// Builds frames from the state of a lab. Unchanged parts are cached and shared between frames.
 class LabFrameBuilder {
 public:
-    /// Everything that there is to see now; how time stands is its run's to say.
+    /// Builds a frame of the current state. The run fills in the playback fields afterward.
     std::shared_ptr<LabFrame> build(const sim::LabWorld& world, const sim::LabJournal& notes,
                                     sim::HostId viewpoint);
-    /// The next frame is of another world.
+    /// Clears the cached state. Call this when the world is replaced, for example after a seek.
     void reset() {
         m_states = nullptr;
         m_keys = {};
@@ -35,11 +34,12 @@ private:
     std::uint64_t m_stateChanges = 0;
     std::shared_ptr<const sim::LabLinks> m_links;
     std::shared_ptr<const LabOptions> m_options;
-    /// Those of the notes, and what guests brought.
+    /// Numbers of the keys recorded by the run and of keys introduced by external nodes.
     sim::KeyNumbers m_keys;
 };
 
-/// The table of a host, or the common verdicts about everybody for kNoHost.
+/// Returns the member list of the viewpoint host. For kNoHost, returns all members with their
+/// combined verdicts.
 std::vector<swim::Member> viewpointMembers(const sim::LabWorld& world, const sim::LabJournal& notes,
                                            sim::HostId viewpoint);
 

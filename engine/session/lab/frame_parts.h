@@ -15,60 +15,64 @@
 #include "engine/sim/tracking/state_tally.h"
 #include "engine/swim/node.h"
 
-/// The parts of a lab's picture that are read from one node or from notes, whether the cluster is
-/// simulated or real.
+/// Helpers that fill parts of a lab frame from a node or from the run's records, for both simulated
+/// and live labs.
 namespace swimscope::session {
 
-/// The host of that name, kNoHost when there is none.
+/// Returns the ID of the named host, or kNoHost if there is none.
 using HostLookup = std::function<sim::HostId(std::string_view name)>;
 
-/// What the node itself is about: its health, its clock, whom it probes.
+/// Fills in the node's own health score, incarnation, probe timers and current probe target.
 void fillProbeState(const swim::Node& node, const HostLookup& findHost, sim::LabNode& labNode);
 
-/// What the owner of the table believes of the member in that row; kNone where it lists none.
+/// Fills in the state that `table` reports for the member in `row`. `row` is kNone if the member is
+/// not listed.
 void fillReportedState(const swim::MemberTable& table, swim::Slot row, sim::LabNode& labNode);
 
 std::optional<sim::LabSuspicion> findSuspicion(const swim::MemberTable& table, swim::Slot row);
 
-/// Of two suspicions the one that ends first is shown.
+/// Replaces `current` with `other` if `other` expires earlier.
 void keepEarlierSuspicion(std::optional<sim::LabSuspicion>& labNode,
                           const std::optional<sim::LabSuspicion>& other);
 
-/// What the running nodes say of each other, by the rule of every other table
-/// (diagnosis::computeVerdict). All their words are there, so that nobody's own answer adds to
-/// them: a member that runs and is dead for all others is shown as dead, and as running by its
-/// truth.
+/// Combines the member views of all running lab nodes into verdicts, using the same rule as the
+/// diagnosis (diagnosis::computeVerdict). All views are available, so a node's own responsiveness
+/// is not counted. A running node that all peers mark dead gets the verdict dead, while its actual
+/// state remains running.
 class VerdictCalculator {
 public:
-    /// All borrowed. `running`: how many nodes there are that say something.
+    /// The arguments must outlive this object. `running` is the number of nodes that contribute a
+    /// view.
     VerdictCalculator(const sim::StateTally& states, const std::vector<sim::Mark>& marks,
                       std::size_t running, base::Instant now);
 
-    /// `runs`: the subject is one of the running nodes itself.
+    /// Returns the verdict for `subject`. `isRunning` is true if the subject is itself one of the
+    /// running nodes.
     diagnosis::NodeVerdict verdictFor(sim::HostId subject, bool isRunning);
 
 private:
-    /// The newest thing that was noted of a host; null when there is none.
+    /// Returns the latest timeline mark of a host, or null if there is none.
     const sim::Mark* lastMark(sim::HostId host);
 
     const sim::StateTally& m_states;
     const std::vector<sim::Mark>& m_marks;
     std::size_t m_running;
     base::Instant m_now;
-    /// By host; made when it is first asked for, which a calm cluster never does.
+    /// Latest mark per host. Built on first use, which never happens in a healthy cluster.
     std::vector<const sim::Mark*> m_last;
 };
-/// Nothing where nobody can tell.
+/// Converts a verdict to a member state. Returns nullopt if the verdict is unknown.
 std::optional<swim::State> toSwimState(const diagnosis::NodeVerdict& verdict);
 
 struct ReportedStateList {
     std::shared_ptr<const std::vector<sim::LabReportedState>> states;
     bool truncated = false;
 };
-/// Of the first `hosts` hosts.
+/// Lists the non-alive states reported by the first `hosts` hosts.
 ReportedStateList listReportedStates(const sim::StateTally& tally, std::size_t hosts);
 
-/// Looks again, and keeps what it has when nothing is otherwise, so that frames share it.
+/// Recomputes the link state. Replaces `cached` only if the state changed, so that frames can share
+/// it.
 void updateLinks(std::shared_ptr<const sim::LabLinks>& cached, const sim::Network& network,
                  const sim::Link& initialLink, std::size_t hosts);
 

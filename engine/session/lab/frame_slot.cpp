@@ -14,7 +14,7 @@ std::shared_ptr<const sim::LabFrame> FrameSlot::get() const {
 void FrameSlot::put(std::shared_ptr<const sim::LabFrame> frame, base::Instant buildStart,
                     base::Instant now) {
     m_nextDue = now + std::max(kFrameInterval, (now - buildStart) * kFrameDelayFactor);
-    // The old picture is let go behind the lock.
+    // Swap so that the old frame is destroyed after the lock is released.
     const std::lock_guard lock(m_mutex);
     m_frame.swap(frame);
 }

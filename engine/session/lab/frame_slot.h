@@ -8,13 +8,13 @@
 
 namespace swimscope::session {
 
-/// The newest picture of a lab, which any thread may look at, and when its maker may make the next
-/// one: at most 60 times a second, and so that most of its time is left for other work.
+/// Stores the latest lab frame for readers on any thread and throttles frame building. Frames are
+/// due at most 60 times per second and take only a small share of the engine thread's time.
 class FrameSlot {
 public:
-    /// Any thread.
+    /// Returns the latest frame. Thread-safe.
     std::shared_ptr<const sim::LabFrame> get() const;
-    /// `frame` was made from `begun` to `now`.
+    /// Publishes a frame that was built between `buildStart` and `now`.
     void put(std::shared_ptr<const sim::LabFrame> frame, base::Instant buildStart,
              base::Instant now);
     base::Instant nextDue() const { return m_nextDue; }

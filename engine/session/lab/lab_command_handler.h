@@ -7,8 +7,8 @@
 
 namespace swimscope::session {
 
-/// Does one command on a lab, simulated or live. Each is answered once: here, by the run when what
-/// it began has ended, or by the node that was asked.
+/// Executes one command on a simulated or live lab. Each command gets exactly one result, from this
+/// handler, from the run when the operation finishes, or from the target node.
 class LabCommandHandler {
 public:
     LabCommandHandler(LabEngine& engine, swim::CommandId id)
@@ -21,17 +21,18 @@ private:
     void setViewpoint(sim::HostId host);
     void inspect(std::uint64_t serial);
     void applyAction(const sim::LabAction& action);
-    /// The same at the viewpoint, which `faultOf` is given.
+    /// Applies the fault that `makeFault` creates for the viewpoint host.
     template <typename MakeFault>
     void applyAtViewpoint(MakeFault makeFault);
-    /// To a node by its name.
+    /// Applies the fault that `makeFault` creates for the named host.
     template <typename MakeFault>
     void applyAtNode(const std::string& name, MakeFault makeFault);
     void reportMembers();
     void reportHealth();
 
     const sim::GroundTruth& truth() const { return m_run.world().truth(); }
-    /// The viewpoint; says so and gives kNoHost when it is everybody's.
+    /// Returns the viewpoint host. In the all-nodes viewpoint, fails the command and returns
+    /// kNoHost.
     sim::HostId requireViewpoint();
     sim::HostId requireHost(const std::string& name);
     void reply(bool ok, base::LocalizedText text) { m_engine.reply(m_id, ok, std::move(text)); }

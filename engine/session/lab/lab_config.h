@@ -7,14 +7,14 @@
 
 namespace swimscope::session {
 
-/// What a person typed, read and found usable.
+/// Lab settings after parsing and validation.
 struct LabConfig {
     LabSettings settings;
-    /// Of a saved run, its interventions and its hash too.
+    /// For a saved run, this also contains its actions and hash.
     sim::SavedRun run;
     std::shared_ptr<const sim::Script> script;
 };
-/// An error is one sentence; about a script or a saved run it names the line.
+/// Parses and validates lab settings. An error in a script or saved run includes the line number.
 base::Result<LabConfig> parseLabConfig(LabSettings settings);
 
 }  // namespace swimscope::session

@@ -16,13 +16,14 @@ events::PayloadLimitsByKind payloadLimitsFor(const swim::Node& node) {
     return {node.payloadLimits(), node.payloadLimits()};
 }
 
-/// Who is found at an address; empty for strangers.
+/// Returns the name of the host at `address`, or an empty string if the address is unknown.
 std::string nameAt(const sim::LabWorld& world, const base::Endpoint& address) {
     const sim::HostId host = world.findSender(address);
     return host == sim::kNoHost ? std::string() : world.truth().host(host).name;
 }
 
-/// What a node hears from an application without a dialect, as views know it.
+/// Converts a raw user message into the application event that the views expect. Other events are
+/// returned unchanged.
 events::SessionEvent toAppEvent(const events::SessionEvent& event, const sim::LabWorld& world) {
     const auto* swimEvent = std::get_if<swim::Event>(&event);
     const auto* received =
@@ -47,7 +48,7 @@ events::SessionStarted makeStartedEvent(const LabSettings& given, const sim::Lab
     started.app = given.live ? given.app : "plain";
     started.label = secrets.label;
     started.encrypted = !secrets.keys.empty();
-    // Alike for all nodes; live ones tell it when they run.
+    // The limits are the same for all nodes. Live nodes report them once they are running.
     if (const swim::Node* node = world.node(1)) {
         started.payloadLimits = payloadLimitsFor(*node);
     }
@@ -69,7 +70,8 @@ LabEngine::LabEngine(net::Loop& loop, LabConfig settings, Sink sink)
 LabEngine::~LabEngine() = default;
 
 base::Status LabEngine::bind() {
-    // Making a large cluster takes a while: that is for the engine thread. Until then, nothing.
+    // Creating a large cluster is slow, so the engine thread does it. Publish an empty frame until
+    // then.
     auto empty = std::make_shared<LabFrame>();
     empty->identities = std::make_shared<const std::vector<LabIdentity>>();
     empty->reportedStates = std::make_shared<const std::vector<LabReportedState>>();
@@ -139,7 +141,7 @@ void LabEngine::report(events::SessionEvent event) {
 void LabEngine::reply(swim::CommandId id, bool ok, base::LocalizedText text) {
     m_dirty = true;
     if (m_run->isLive()) {
-        // It does not wait for the next picture: whoever hears that something is done sees it done.
+        // Publish the frame first, so that a caller who receives the result also sees its effect.
         checkViewpointRestart();
         publishFrame();
     }
@@ -163,7 +165,8 @@ void LabEngine::refresh() {
     m_dirty = true;
     const bool changed = m_reported.stateChanges != m_run->notes().stateTally().changes() ||
                          m_reported.hosts != world().truth().size();
-    // From everybody's view no single node's reports add up to the table.
+    // In the all-nodes viewpoint, the member list cannot be derived from the events of a single
+    // node.
     if (m_viewpoint == sim::kNoHost && changed) {
         resync();
     }
@@ -219,7 +222,7 @@ void LabEngine::reportMetrics(swim::CommandId id) {
     }
 }
 
-/// About once a second.
+/// Reports the current state about once per second while the lab is running.
 void LabEngine::tick() {
     if (m_run->isRunning()) {
         refresh();

@@ -16,9 +16,9 @@
 
 namespace swimscope::session {
 
-/// The part of a lab that lives on the engine thread, simulated or live: lets its run go on in
-/// slices, so that it looks at its commands every few milliseconds, reports what the viewpoint
-/// hears, and makes pictures.
+/// Runs a simulated or live lab on the engine thread. It advances the run in time slices so that
+/// commands are handled within a few milliseconds, reports the viewpoint node's events and builds
+/// frames.
 class LabEngine final : private LabRunListener {
 public:
     using Sink = std::function<void(events::EventRecord)>;
@@ -26,26 +26,26 @@ public:
     LabEngine(net::Loop& loop, LabConfig settings, Sink sink);
     ~LabEngine() override;
 
-    /// Before the engine thread runs. An error is one sentence.
+    /// Binds the lab's sockets. Call this before the engine thread starts.
     base::Status bind();
-    /// Makes the cluster.
+    /// Creates the cluster and starts the run.
     void start();
     void execute(swim::CommandId id, const SessionCommand& command);
     void execute(swim::CommandId id, const LabCommand& command);
-    /// Ends at once, live nodes as if killed: calls `done`.
+    /// Stops the lab immediately and calls `done`. Live nodes do not leave gracefully.
     void finish(const std::function<void()>& done);
     events::MemberListing memberListing() const;
     void countDropped(std::function<std::uint64_t()> dropped) { m_dropped = std::move(dropped); }
-    /// Any thread.
+    /// Returns the latest frame. Thread-safe.
     std::shared_ptr<const LabFrame> frame() const { return m_frames.get(); }
 
 private:
     friend class LabCommandHandler;
-    /// What was told last.
+    /// State at the time of the last report, used to detect changes.
     struct LastReported {
-        /// Which life of the viewpoint's host.
+        /// Process generation of the viewpoint host.
         std::uint32_t generation = 0;
-        /// How far beliefs had changed, and how many hosts there were.
+        /// Change counter of the reported states, and the number of hosts.
         std::uint64_t stateChanges = 0;
         std::size_t hosts = 0;
     };
@@ -57,13 +57,14 @@ private:
     void refresh() override;
 
     const sim::LabWorld& world() const { return m_run->world(); }
-    /// Null when nobody runs at the viewpoint, and from everybody's.
+    /// Returns the viewpoint node. Null if it is not running or the all-nodes viewpoint is
+    /// selected.
     const swim::Node* viewpointNode() const;
-    /// Which life of the viewpoint's host is looked from; 0 when none runs.
+    /// Returns the process generation of the viewpoint host, or 0 if no node is running there.
     std::uint32_t viewpointGeneration() const;
-    /// Whoever was looked from has been restarted or has ended.
+    /// Announces the viewpoint again if its node has restarted or stopped.
     void checkViewpointRestart();
-    /// The lab is another one to look at.
+    /// Reports a viewpoint change, followed by the full member list and the metrics.
     void announceViewpoint(events::ViewpointChanged change);
     void resync();
     void reportMetrics(swim::CommandId id = 0);
@@ -86,10 +87,10 @@ private:
     std::shared_ptr<const LabInspection> m_inspection;
     LastReported m_reported;
     bool m_pumpScheduled = false;
-    /// Something was done; the next picture does not wait.
+    /// Set when the state has changed and a new frame is needed.
     bool m_dirty = true;
     FrameSlot m_frames;
-    /// Expires with the engine, for what is still planned then.
+    /// Lifetime guard for callbacks that run after the engine has finished.
     std::shared_ptr<LabEngine*> m_self = std::make_shared<LabEngine*>(this);
 };
 

@@ -11,11 +11,11 @@
 
 namespace swimscope::session {
 
-/// Who hears what comes of a LabRun.
+/// Receives the events and command results of a LabRun.
 class LabRunListener {
 public:
     virtual ~LabRunListener() = default;
-    /// A node said it.
+    /// Called for each event that a node emits.
     virtual void onNodeEvent(sim::HostId observer, const events::SessionEvent& event) = 0;
     virtual void report(events::SessionEvent event) = 0;
     virtual void reply(swim::CommandId id, bool ok, base::LocalizedText text) = 0;
@@ -23,53 +23,54 @@ public:
         reply(id, static_cast<bool>(status),
               status ? std::move(successText) : base::LocalizedText(status.error()));
     }
-    /// The world is another one. What was told to have happened at `undoneFrom` or later did not
-    /// happen in it.
+    /// Called after a seek has replaced the world. Events already reported with a time at or after
+    /// `undoneFrom` are no longer valid.
     virtual void onSeek(base::Instant undoneFrom) = 0;
-    /// The figures and the table that were told last are not how things stand.
+    /// Called when the last reported metrics and member list are out of date.
     virtual void refresh() = 0;
 };
 
-/// How the world of a lab comes about and goes on: a simulation, whose time can be stopped, sped up
-/// and gone back in, or real nodes in the computer's own time. Lives on the engine thread.
+/// Creates and advances the world of a lab. The world is either a simulation, which can be paused,
+/// sped up and rewound, or real nodes running in real time. Runs on the engine thread.
 class LabRun {
 public:
     virtual ~LabRun() = default;
 
     virtual bool isLive() const = 0;
-    /// Before the engine thread runs: what a live lab needs of the computer. An error is one
-    /// sentence.
+    /// Binds the sockets of a live lab. Call this before the engine thread starts.
     virtual base::Status bind() = 0;
-    /// Makes the world, which may take a while.
+    /// Creates the world. This can be slow for a large cluster.
     virtual void create() = 0;
     virtual void begin() = 0;
     virtual void close() = 0;
 
-    /// Once it has been made; a jump makes another one.
+    /// Returns the world. Valid after create(); a seek replaces the world.
     virtual const sim::LabWorld& world() const = 0;
     virtual const sim::LabJournal& notes() const = 0;
-    /// The world's time as a date.
+    /// Returns the world's current time as a wall-clock time.
     virtual std::chrono::system_clock::time_point date() const = 0;
 
-    /// An error is one sentence, and nothing has been done.
+    /// Applies a lab action. On error the world is unchanged.
     virtual base::Status applyAction(const sim::LabAction& action) = 0;
-    /// Everything that is about time. Answers.
+    /// Executes a playback command, such as pause, step or seek, and reports its result.
     virtual void control(swim::CommandId id, const LabCommand& command) = 0;
-    /// Whether nodes can be asked that by their own commands, apart from interventions.
+    /// Returns true if sendToNode() supports the command. Commands that map to lab actions are
+    /// handled separately.
     virtual bool supports(const SessionCommand& command) const = 0;
-    /// Answers, or lets the node.
+    /// Passes a command to the node on `host`. The run or the node reports the result.
     virtual void sendToNode(swim::CommandId id, sim::HostId host,
                             const SessionCommand& command) = 0;
 
-    /// Goes on for a slice.
+    /// Advances the run by one time slice.
     virtual void work() = 0;
-    /// Time passes by itself.
+    /// Returns true if time is advancing, false if the run is paused.
     virtual bool isRunning() const = 0;
-    /// The next picture will show something else.
+    /// Returns true if the next frame will differ from the last one.
     virtual bool isChanging() const = 0;
-    /// There is work that should not wait for the next picture.
+    /// Returns true if there is work that should not wait for the next frame.
     virtual bool isBusy() const = 0;
-    /// Adds what only it knows: how time stands, marks, branches, what runs beside it.
+    /// Adds the run's own state to `frame`: playback state, timeline marks, branches and background
+    /// runs.
     virtual void fillFrame(LabFrame& frame) = 0;
 };
 

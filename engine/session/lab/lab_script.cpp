@@ -67,7 +67,7 @@ std::string makeLabScript(const LabSettings& settings) {
 
 namespace {
 
-/// What a live lab cannot do, before anything is read.
+/// Rejects settings that a live lab does not support. Runs before the script is parsed.
 base::Status checkLive(const LabSettings& settings) {
     if (!settings.savedRun.empty()) {
         return base::Error{base::phrase("a saved run plays in a simulation, not in a live lab")};
@@ -97,7 +97,8 @@ base::Status checkLive(const sim::Script& script) {
     return {};
 }
 
-/// Between two programs of one computer lies what the computer puts there, unless more is asked.
+/// Removes the simulated default latency, because real sockets have their own. An explicitly
+/// configured latency is kept.
 void removeDefaultLatency(sim::Script& script) {
     if (script.cluster.link.latency == sim::Link{}.latency) {
         script.cluster.link.latency = {};

@@ -12,7 +12,7 @@ namespace swimscope::session {
 
 namespace {
 
-/// Whom an event is about, as its teller knows it now; null for events about nobody.
+/// Returns the member that an event refers to, or null if the event has none.
 const swim::Member* eventMember(const swim::Event& event) {
     return std::visit(
         [](const auto& item) -> const swim::Member* {
@@ -58,7 +58,8 @@ base::Status LiveCluster::bind() {
     return {};
 }
 
-/// At the next free port: a host that comes back at another address must not get its old one.
+/// Binds the next free port, so that a host that restarts with a new address never gets its old
+/// one.
 base::Status LiveCluster::bindFreePort(LiveHost& host) {
     for (int i = 0; i < kLivePortTries; ++i) {
         if (host.bind({m_options.address, m_nextPort++})) {
@@ -137,14 +138,14 @@ void LiveCluster::onSwimEvent(sim::HostId id, base::Instant now, const swim::Eve
     }
     const auto* died = std::get_if<swim::Died>(&event);
     const sim::HostId dead = died == nullptr ? sim::kNoHost : m_truth.find(died->member.name());
-    // Whether a program from outside really died, nobody here knows.
+    // The actual state of an external node is unknown, so its death is left out of the statistics.
     if (dead == sim::kNoHost || ownHost(dead) != nullptr) {
         m_statistics.handleEvent(m_truth, id, now, event);
     }
     m_notes.handleEvent(id, event);
 }
 
-/// Whoever is in a table and is not ours is a program from outside.
+/// Registers a member that is not a lab node as an external node, and tracks its address.
 void LiveCluster::trackMember(const swim::Member& member) {
     sim::HostId id = m_truth.find(member.name());
     if (id == sim::kNoHost) {
@@ -186,8 +187,8 @@ void LiveCluster::onInternalResult(sim::HostId id, const swim::CommandResult& re
     });
 }
 
-/// When the first knows everybody, it tells everybody: who joins in the same instant as others may
-/// else have to wait for the next push/pull to hear of them.
+/// Repeats the join of every node once all have joined the first one. Otherwise nodes that joined
+/// simultaneously might not learn of each other until the next push/pull.
 void LiveCluster::onInitialJoin() {
     if (m_joining == 0 || --m_joining > 0) {
         return;
@@ -200,7 +201,7 @@ void LiveCluster::onInitialJoin() {
     }
 }
 
-/// Its last words are let out before its process ends.
+/// Stops the process once its leave messages have been sent, or at the deadline.
 void LiveCluster::stopAfterLeave(sim::HostId id, std::uint32_t generation, base::Instant deadline) {
     const LiveHost& host = *ownHost(id);
     if (!host.isRunning() || host.generation() != generation) {

@@ -19,27 +19,25 @@
 
 namespace swimscope::session {
 
-/// How a live lab is made.
+/// Configuration of a live lab cluster.
 struct LiveClusterOptions {
-    /// As a simulation of the same script would have it: how many, their options, secrets, links.
+    /// Node count, node options, secrets and links, as in a simulation of the same script.
     sim::ClusterOptions cluster;
     std::string app = "plain";
     base::IpAddress address = base::IpAddress::v4(127, 0, 0, 1);
-    /// What the nodes are called and what they tell of themselves; as in a simulation where it is
-    /// not set.
+    /// Callbacks that provide each node's name and tags. The defaults match those of a simulation.
     std::function<std::string(sim::HostId)> name = sim::defaultHostName;
     std::function<apps::Tags(sim::HostId)> tags;
     std::size_t maxNodes = kMaxLiveNodes;
 };
 
-/// Real nodes on loopback sockets, the wires between them, and the programs from outside that have
-/// joined them. Faults are those of a simulation, as far as wall time allows. What is said of
-/// programs from outside is what our nodes hold: nobody can look into them. Lives on the loop's
-/// thread. It is one class because a lab's world and the control of its hosts, two interfaces, are
-/// about the same sockets.
+/// Runs the nodes of a live lab on loopback sockets and tracks the external nodes that join them.
+/// It supports the simulator's faults as far as real time allows. The state of an external node is
+/// known only from the lab nodes' member lists. Runs on the loop thread. Kept as one class because
+/// its two interfaces, the lab world and the host control, operate on the same sockets.
 class LiveCluster final : public sim::LabWorld, private sim::HostControl {
 public:
-    /// What a node of ours said; outcomes of commands that were given an id are among it.
+    /// Called for each event of a lab node, including the results of commands that have an ID.
     using EventHandler =
         std::function<void(sim::HostId host, base::Instant now, apps::AppNode::AnyEvent event)>;
 
@@ -48,11 +46,11 @@ public:
     LiveCluster(const LiveCluster&) = delete;
     LiveCluster& operator=(const LiveCluster&) = delete;
 
-    /// Sockets for every node; an error is one sentence.
+    /// Binds sockets for every node.
     base::Status bind();
-    /// Starts them all; the others join the first.
+    /// Starts all nodes and joins them to the first one.
     void start();
-    /// Every node is gone at once.
+    /// Kills all nodes immediately.
     void close();
 
     base::Instant now() const override { return m_loop.now(); }
@@ -72,24 +70,25 @@ public:
     const sim::Statistics& statistics() const override { return m_statistics; }
 
     const sim::LabJournal& notes() const { return m_notes; }
-    /// Null for a program from outside.
+    /// Returns the host of a lab node, or null for an external node.
     LiveHost* ownHost(sim::HostId id) { return m_peers[sim::indexOf(id)].host.get(); }
     const LiveHost* ownHost(sim::HostId id) const { return m_peers[sim::indexOf(id)].host.get(); }
 
-    /// An error is one sentence, and nothing has been done.
+    /// Applies a lab action. On error the cluster is unchanged.
     base::Status applyAction(const sim::LabAction& action) { return m_faults.applyAction(action); }
-    /// To a node of ours that runs; outcomes carry the id, which is below sim::kInternalCommandId.
+    /// Sends a command to a running lab node. Results carry `id`, which must be below the
+    /// simulator's range of internal command IDs.
     void command(sim::HostId host, swim::Command command, swim::CommandId id) override;
 
 private:
     struct Peer {
-        /// Null for a program from outside.
+        /// Null for an external node.
         std::unique_ptr<LiveHost> host;
-        /// Of a program from outside.
+        /// Set only for an external node.
         base::Endpoint address;
     };
 
-    // live_lab_cluster.cpp
+    // Implemented in live_lab_cluster.cpp.
     base::Status bindFreePort(LiveHost& host);
     void onEvent(sim::HostId id, base::Instant now, apps::AppNode::AnyEvent event);
     void onSwimEvent(sim::HostId id, base::Instant now, const swim::Event& event);
@@ -98,7 +97,7 @@ private:
     void trackMember(const swim::Member& member);
     void stopAfterLeave(sim::HostId id, std::uint32_t generation, base::Instant end);
 
-    // HostControl, in live_lab_control.cpp
+    // `HostControl` interface, implemented in live_lab_control.cpp.
     base::Status checkSupported(const sim::Fault& fault) const override;
     void onFaultApplied(const sim::Fault& fault) override { m_notes.handleFault(fault); }
     base::Result<sim::HostId> addHost(const std::string& name,
@@ -129,11 +128,11 @@ private:
     sim::Statistics m_statistics;
     std::vector<Peer> m_peers;
     std::uint16_t m_nextPort;
-    /// Nodes that have not joined the first yet, at the start.
+    /// Number of nodes that have not completed their initial join.
     std::size_t m_joining = 0;
     std::uint64_t m_events = 0;
     sim::FaultApplier m_faults{*this, *this, m_network.network(), m_truth};
-    /// Expires with the cluster, for what is still planned then.
+    /// Lifetime guard for timers that fire after the cluster is closed or destroyed.
     std::shared_ptr<LiveCluster*> m_self = std::make_shared<LiveCluster*>(this);
 };
 

@@ -7,7 +7,7 @@
 #include "engine/session/limits.h"
 #include "engine/sim/cluster/needs_simulation.h"
 
-/// How the hosts of a live lab are controlled.
+/// Implementation of the `HostControl` interface for a live lab.
 namespace swimscope::session {
 
 base::Status LiveCluster::checkSupported(const sim::Fault& fault) const {
@@ -22,8 +22,8 @@ base::Status LiveCluster::checkSupported(const sim::Fault& fault) const {
     return {};
 }
 
-/// It stays in the list even where it finds no port, as one that has never run: its number is
-/// taken.
+/// If no port can be bound, the host stays in the list as never started, because its ID is already
+/// assigned.
 base::Result<sim::HostId> LiveCluster::addHost(const std::string& name, const std::string&) {
     const auto labNodes = std::count_if(m_peers.begin(), m_peers.end(),
                                         [](const Peer& peer) { return peer.host != nullptr; });
@@ -70,7 +70,7 @@ void LiveCluster::terminate(sim::HostId id) {
     m_truth.host(id).markStopped(m_loop.now());
 }
 
-/// Programs from outside are asked only where no node of ours is there.
+/// Joins through a random running lab node. External nodes are used only if there is none.
 void LiveCluster::joinAnyPeer(sim::HostId id) {
     swim::Join join;
     std::vector<std::string> outside;

@@ -18,21 +18,21 @@
 
 namespace swimscope::session {
 
-/// What is decided before a node of a live lab exists.
+/// Configuration from which a live lab node is started.
 struct LiveHostConfig {
     std::string name;
-    /// Its addresses are filled in.
+    /// The name, advertise address and bind port are overwritten at startup.
     swim::Options options;
     sim::Secrets secrets;
-    /// "plain" or "serf".
+    /// Application protocol, "plain" or "serf".
     std::string app = "plain";
     base::Bytes meta;
     apps::Tags tags;
 };
 
-/// One node of a live lab on its own sockets: a process that can be killed, stopped and made late,
-/// one life after the other. Lives on the loop's thread; must not be killed from its own callback.
-/// It is one class because whatever happens to a process happens to one node and its sockets.
+/// One live lab node with its own sockets. It models a process that can be killed, paused, slowed
+/// down and restarted. Runs on the loop thread and must not be killed from its own callback. Kept
+/// as one class because every process fault acts on the same node and sockets.
 class LiveHost {
 public:
     using OnEvent = std::function<void(base::Instant now, apps::AppNode::AnyEvent event)>;
@@ -44,25 +44,25 @@ public:
     sim::HostId id() const { return m_id; }
     const LiveHostConfig& config() const { return m_config; }
     const std::string& name() const { return m_config.name; }
-    /// Where it listens, or did last.
+    /// Returns the current or most recent listen address.
     const base::Endpoint& address() const { return m_address; }
 
-    /// Its sockets; an error is one sentence.
+    /// Binds the node's sockets to `endpoint`.
     base::Status bind(const base::Endpoint& endpoint);
-    /// A new life on the bound sockets.
+    /// Starts a new process generation on the bound sockets.
     void start();
-    /// As kill -9: the sockets are closed at once and nothing is said. Nobody else gets the port as
-    /// long as the host may come back to it.
+    /// Closes the sockets immediately without sending anything, like kill -9. The port stays
+    /// reserved for a restart.
     void kill();
 
     bool isRunning() const { return m_process != nullptr; }
-    /// 0 before the first.
+    /// Returns the number of times the node has been started.
     std::uint32_t generation() const { return m_generation; }
-    /// Only while it runs.
+    /// Returns the node. Valid only while the host is running.
     const swim::Node& node() const;
     apps::AppNode& appNode();
     void command(swim::CommandId id, swim::Command command);
-    /// The dialect was given something to say: lets the node notice.
+    /// Makes the node pick up messages that were queued in its application protocol.
     void wake();
     void setMeta(base::Bytes meta) { m_config.meta = std::move(meta); }
 
@@ -70,7 +70,7 @@ public:
     bool isPaused() const;
     void setBlocked(bool blocked);
     bool isBlocked() const;
-    /// No latency ends it.
+    /// Delays the node's processing. A zero latency removes the delay.
     void setProcessingDelay(const sim::Latency& delay);
     bool isSlow() const { return m_processingDelay != sim::Latency{}; }
     void setLeaving() { m_leaving = true; }
@@ -79,9 +79,10 @@ public:
     bool dropMessage(std::uint64_t serial);
     bool delayMessage(std::uint64_t serial, base::Duration by);
     bool hasDialedFrom(const base::Endpoint& from) const;
-    /// Everything that it said on streams has left.
+    /// Returns true if all pending TCP data has been sent.
     bool isIdle() const;
-    /// That the kernel or we had no room for.
+    /// Returns the number of UDP packets dropped because a kernel buffer or an internal queue was
+    /// full.
     std::uint64_t datagramsLost() const;
 
 private:

@@ -11,8 +11,9 @@ namespace swimscope::session {
 
 namespace {
 
-/// Parties that are no hosts: a node of ours that dialled and judges for both ends; somebody from
-/// outside; and, with the number of one of them, somebody who shares the address of that one.
+/// Party values that are not host IDs: a lab node that opened the connection and applies the faults
+/// for both ends, any external node, and (combined with a host ID) any external node that shares
+/// that host's IP address.
 constexpr net::StreamPeerId kLabNodeParty = UINT32_MAX;
 constexpr net::StreamPeerId kAnyExternalParty = UINT32_MAX - 1;
 constexpr net::StreamPeerId kSharedAddressFlag = 1u << 31;
@@ -23,7 +24,7 @@ bool isHost(net::StreamPeerId party) {
 
 }  // namespace
 
-/// The gate of one node: says for whom, and leaves the rest to the wires.
+/// Traffic gate of one node. It delegates to LiveNetwork with the node's host ID.
 class LiveGate final : public net::TrafficGate {
 public:
     LiveGate(LiveNetwork& network, sim::HostId self, const sim::Latency& processingDelay)
@@ -129,7 +130,8 @@ net::PacketDecision LiveNetwork::routePacket(base::Instant now, sim::HostId from
     return result;
 }
 
-/// No link leads to a stranger; but it may be a program that has been cut off, on another socket.
+/// Unknown peers have no link settings, but the peer may be another socket of an external node that
+/// is cut off.
 net::PacketDecision LiveNetwork::routeUnknownPacket(sim::HostId self, const base::IpAddress& peerIp,
                                                     base::BytesView bytes) {
     ++m_traffic.datagrams;
@@ -152,8 +154,8 @@ net::StreamPeerId LiveNetwork::identifyPeer(const base::Endpoint& peer, bool dia
     return identifyCaller(peer.ip);
 }
 
-/// Whoever dials does so from a port that says nothing, so the address has to do. Where all are on
-/// this computer, a program that listens on one loopback address may well speak from another.
+/// Identifies a caller by IP address, because its source port is ephemeral. In a loopback lab, a
+/// program may listen on one loopback address and connect from another.
 net::StreamPeerId LiveNetwork::identifyCaller(const base::IpAddress& ip) const {
     const std::vector<sim::HostId> hosts = externalHostsAt(ip);
     if (!hosts.empty()) {
@@ -184,8 +186,9 @@ std::vector<sim::HostId> LiveNetwork::resolveParty(net::StreamPeerId party) cons
                          : externalHostsAt(m_addresses.at(party & ~kSharedAddressFlag).ip);
 }
 
-/// From programs that cannot be told apart it passes only when all of them may: a cut has to be a
-/// cut, and who suffers from it besides is still heard on the socket that it announces.
+/// If the party could be any of several external nodes, traffic passes only when it is allowed for
+/// all of them. This keeps a cut complete, and the unaffected nodes still get through on their
+/// advertised sockets.
 bool LiveNetwork::isReachable(sim::HostId self, net::StreamPeerId party) const {
     const std::vector<sim::HostId> hosts = resolveParty(party);
     return std::all_of(hosts.begin(), hosts.end(), [this, self](sim::HostId other) {

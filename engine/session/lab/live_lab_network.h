@@ -16,36 +16,33 @@
 
 namespace swimscope::session {
 
-/// A datagram or a piece of a stream, as it is drawn.
+/// A UDP packet or TCP segment, recorded for display.
 struct LiveMessage {
-    /// 0 for a piece of a stream.
+    /// 0 for a TCP segment.
     std::uint64_t serial = 0;
     sim::MessageKind kind = sim::MessageKind::Opaque;
     sim::HostId from = sim::kNoHost;
     sim::HostId to = sim::kNoHost;
     base::Instant sent{};
-    /// When it is no longer drawn. The wire is quicker than the eye, so that is later than it
-    /// really arrives unless a delay was put on it.
+    /// Time at which the message stops being displayed. Loopback is too fast to see, so this is
+    /// later than the real arrival unless the link has a delay.
     base::Instant arrival{};
     std::size_t size = 0;
     base::Bytes bytes;
 };
 
-/// What lies between the nodes of a live lab, and between them and programs from outside: real
-/// loopback sockets, and on top of them what a person puts there. Links, cuts and partitions are
-/// the simulation's; the gates ask here what becomes of each datagram. Between two nodes of ours it
-/// is judged once, where it leaves. What programs from outside say to each other does not pass
-/// here.
-///
-/// A program from outside may have more sockets than the one that it announces. Whatever comes from
-/// its address and is nobody's that we know is cut off with it. Its streams are still accepted by
-/// this computer and then nothing passes, so that to a program that is cut off our nodes seem to
-/// hang.
+/// Applies injected link faults, cuts and partitions to the real traffic of a live lab, using the
+/// simulator's network model. Each node's gate asks this class what to do with a packet. A packet
+/// between two lab nodes is evaluated once, at the sender. Traffic between external nodes does not
+/// pass through here.
+/// An external node may use more sockets than the one it advertises, so cutting it off also blocks
+/// unidentified traffic from its IP address. This host still accepts its TCP connections but passes
+/// no data, so the lab nodes appear to hang.
 class LiveNetwork {
 public:
     struct Listener {
         std::function<void(sim::MessageKind kind, bool lost)> sent;
-        /// Whether a stream that one of our nodes dialled comes from that address.
+        /// Returns true if `from` is the source address of a TCP connection opened by a lab node.
         std::function<bool(const base::Endpoint& from)> isDialedByLabNode;
     };
 
@@ -54,18 +51,19 @@ public:
     sim::Network& network() { return m_network; }
     const sim::Network& network() const { return m_network; }
     base::Random& random() { return m_random; }
-    /// The host is found at that address, and no longer at its former one.
+    /// Assigns an address to a host, replacing its previous one.
     void attach(sim::HostId host, const base::Endpoint& address, bool external);
-    /// kNoHost for a stranger. Where all are on this computer, a program from outside that sends
-    /// from another address of it than it announces is known by its port.
+    /// Returns the host at `address`, or kNoHost if it is unknown. In a loopback lab, an external
+    /// node that sends from a different local IP address than it advertises is identified by its
+    /// port.
     sim::HostId hostAt(const base::Endpoint& address) const;
     bool isExternal(sim::HostId host) const { return m_external.contains(host); }
 
-    /// What is drawn at that time, oldest first.
+    /// Returns the messages to display at `now`, oldest first.
     const std::deque<LiveMessage>& inFlight(base::Instant now) const;
-    /// Null when it is not drawn any more.
+    /// Returns null if the message is no longer displayed.
     LiveMessage* findMessage(std::uint64_t serial);
-    /// Somebody took it out of the air.
+    /// Stops displaying a message that the user has dropped.
     void removeMessage(std::uint64_t serial);
     const sim::Traffic& traffic() const { return m_traffic; }
 
@@ -82,7 +80,7 @@ private:
     net::StreamPeerId identifyPeer(const base::Endpoint& peer, bool dialed);
     std::optional<base::Duration> routeSegment(base::Instant now, sim::HostId self,
                                                sim::HostId other, bool leaving, std::size_t bytes);
-    /// Both ways.
+    /// Returns true if traffic passes in both directions.
     bool isReachable(sim::HostId self, net::StreamPeerId party) const;
     net::StreamPeerId identifyCaller(const base::IpAddress& ip) const;
     std::vector<sim::HostId> externalHostsAt(const base::IpAddress& ip) const;
@@ -94,9 +92,9 @@ private:
     Listener m_listener;
     std::map<sim::HostId, base::Endpoint> m_addresses;
     std::set<sim::HostId> m_external;
-    /// Our nodes can be reached from other computers.
+    /// True if other hosts can reach the lab nodes.
     bool m_openToNetwork = false;
-    /// Those that are no longer drawn are forgotten when somebody looks.
+    /// Mutable because inFlight() removes expired entries.
     mutable std::deque<LiveMessage> m_inFlight;
     std::uint64_t m_serial = 0;
     sim::Traffic m_traffic;

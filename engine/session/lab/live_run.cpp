@@ -18,7 +18,7 @@ LiveClusterOptions makeClusterOptions(const LabConfig& settings) {
     return options;
 }
 
-/// How somebody joins, in words that can be copied.
+/// Returns instructions for joining the lab, including a command line to copy.
 base::Phrase formatInvitation(const LabJoinInfo& invitation, const std::string& app) {
     const std::string address = invitation.address.toString();
     const std::string bind = invitation.openToNetwork ? "" : "--bind 127.0.0.1:7950 ";
@@ -85,10 +85,11 @@ void LiveRun::close() {
 void LiveRun::onNodeEvent(sim::HostId host, apps::AppNode::AnyEvent event) {
     const auto* swimEvent = std::get_if<swim::Event>(&event);
     if (swimEvent != nullptr && std::holds_alternative<swim::CommandResult>(*swimEvent)) {
-        // Only what a person asked for has an id that is not the cluster's own.
+        // The cluster consumes the results of its internal commands, so this one belongs to a user
+        // command.
         return m_listener.report(*swimEvent);
     }
-    // What a message means is the dialect's to say; its bare bytes would say it twice.
+    // Skip raw user messages, because the application protocol reports them in decoded form.
     if (swimEvent == nullptr || !std::holds_alternative<swim::MessageReceived>(*swimEvent)) {
         m_listener.onNodeEvent(
             host,

@@ -11,10 +11,10 @@
 
 namespace swimscope::session {
 
-/// Real nodes in the computer's own time, which can be neither stopped nor gone back in.
+/// Lab run with real nodes in real time. It cannot be paused or rewound.
 class LiveRun final : public LabRun {
 public:
-    /// All of them outlive it.
+    /// All arguments must outlive the run.
     LiveRun(net::Loop& loop, const LabConfig& settings, LabRunListener& listener);
     ~LiveRun() override;
 
@@ -45,7 +45,7 @@ public:
 
 private:
     void onNodeEvent(sim::HostId host, apps::AppNode::AnyEvent event);
-    /// What a command is to a node; an error is one sentence.
+    /// Converts a session command to a command for the node on `host`.
     base::Result<swim::Command> toNodeCommand(sim::HostId host, const SessionCommand& command);
 
     const LabConfig& m_config;
@@ -53,7 +53,7 @@ private:
     LiveCluster m_cluster;
     ExternalNodeMonitor m_externalMonitor;
     std::shared_ptr<const LabJoinInfo> m_invitation;
-    /// Shared by frames while nothing changes.
+    /// Shared between frames until the marks change.
     std::shared_ptr<const std::vector<sim::Mark>> m_marks;
     std::shared_ptr<const std::vector<LabBranch>> m_noBranches =
         std::make_shared<const std::vector<LabBranch>>();

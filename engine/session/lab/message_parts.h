@@ -8,8 +8,8 @@
 
 namespace swimscope::session {
 
-/// The messages of a datagram, one after the other, with their fields as people read them. What
-/// cannot be read is a part of the kind "unreadable" that says why.
+/// Decodes a UDP packet into its messages, with fields formatted for display. Data that cannot be
+/// decoded yields an "unreadable" part with the reason.
 std::vector<DecodedMessage> decodeMessageParts(base::BytesView packet,
                                                const wire::Security& security);
 

@@ -4,25 +4,25 @@
 
 namespace swimscope::session {
 
-/// Maps the wall clock to virtual time at a speed. Knows no clock: every call says what time it is.
-/// What cannot be kept up with is given up, so that a run that fell behind does not race later.
+/// Maps wall-clock time to virtual time at a given speed. The caller supplies all times. Excess lag
+/// is dropped, so a run that falls behind does not speed up later.
 class Pacer {
 public:
     static constexpr double kSlowest = 0.1;
     static constexpr double kFastest = 100;
-    /// So much wall time may be caught up with.
+    /// Maximum lag, in wall-clock time, that a run may catch up on.
     static constexpr base::Duration kMaxLag = std::chrono::milliseconds(200);
 
     double speed() const { return m_speed; }
-    /// The factor, brought into its range.
+    /// Sets the speed factor, clamped to the range kSlowest to kFastest.
     void setSpeed(double factor, base::Instant wall, base::Instant virtualNow);
-    /// From here on `wall` is `virtualNow`.
+    /// Makes `wall` correspond to `virtualNow`.
     void anchor(base::Instant wall, base::Instant virtualNow);
-    /// Where the virtual clock should be.
+    /// Returns the virtual time that the run should have reached at `wall`.
     base::Instant targetTime(base::Instant wall) const;
-    /// When the wall clock gets to a virtual instant; never before the anchor.
+    /// Returns the wall-clock time for a virtual time; never earlier than the anchor.
     base::Instant toWallTime(base::Instant virtualAt) const;
-    /// The run has got to `virtualNow`: gives up what is beyond the lag.
+    /// Records that the run has reached `virtualNow`, and re-anchors if the lag exceeds kMaxLag.
     void limitLag(base::Instant wall, base::Instant virtualNow);
 
 private:

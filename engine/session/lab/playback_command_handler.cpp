@@ -130,7 +130,7 @@ void PlaybackCommandHandler::operator()(const TrackDissemination& follow) {
 }
 
 void PlaybackCommandHandler::operator()(const StartBroadcast& start) {
-    // No two of a run are alike, or the second would be known before it began.
+    // Make the text unique within the run. Otherwise nodes would already know the second broadcast.
     const std::string text = "broadcast " + std::to_string(timeline().run().appliedCount() + 1);
     const base::Status status =
         m_run.applyAction(sim::Fault(sim::BroadcastText{start.host, base::toBytes(text)}));

@@ -4,8 +4,8 @@
 
 namespace swimscope::session {
 
-/// Does one command about a simulation's time: going on, going back, branches, and what runs beside
-/// it. Each is answered once, here or when what it began has ended.
+/// Executes one playback command on a simulation: run, pause, seek, branch or control a background
+/// run. Each command gets exactly one result, immediately or when the operation finishes.
 class PlaybackCommandHandler {
 public:
     PlaybackCommandHandler(SimulatedRun& run, swim::CommandId id) : m_run(run), m_id(id) {}
@@ -29,7 +29,7 @@ public:
     void operator()(const StopTracking& stop);
     void operator()(const StartTrace& trace);
     void operator()(const StopTrace& stop);
-    /// What is not about time is done before.
+    /// Ignores all other commands, which LabCommandHandler has already handled.
     template <typename Other>
     void operator()(const Other&) {}
 

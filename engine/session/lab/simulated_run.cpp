@@ -20,11 +20,11 @@ base::Status SimulatedRun::bind() {
 
 void SimulatedRun::create() {
     m_timeline = std::make_unique<sim::Timeline>(m_config.script, m_config.run.actions);
-    // One without a name of its own stays what it is called.
+    // If the saved run has no name, the rename fails and the branch keeps its default name.
     static_cast<void>(m_timeline->rename(1, m_config.run.name));
     m_timeline->setEventHandler([this](const events::EventRecord& report) {
         const auto* event = std::get_if<swim::Event>(&report.event);
-        // What nodes were told by interventions is nobody's command.
+        // Results of commands issued by lab actions do not belong to any user command.
         if (event != nullptr && !std::holds_alternative<swim::CommandResult>(*event)) {
             m_listener.onNodeEvent(report.observer, report.event);
         }
@@ -91,7 +91,7 @@ void SimulatedRun::work() {
     measureSpeed();
 }
 
-/// Along the branch, or after what is sought, for a slice.
+/// Advances playback, or the current step or seek, by one time slice.
 void SimulatedRun::advance() {
     const base::Instant begin = m_loop.now();
     const sim::RunGoal goal = m_task ? m_task->goal : sim::RunGoal{m_pacer.targetTime(begin)};
@@ -146,7 +146,7 @@ void SimulatedRun::cancelTask() {
     }
 }
 
-/// At the end of a search, or where it was given up.
+/// Notifies the listener when a seek has completed or was canceled.
 void SimulatedRun::finishSeek(const Task& task) {
     invalidateBranches();
     const auto& previousActions = m_timeline->branches()[task.from - 1].actions;

@@ -13,10 +13,10 @@
 
 namespace swimscope::session {
 
-/// A simulation that is paced against the wall clock, on a timeline that can be gone back in.
+/// Lab run that paces a simulation against the wall clock, on a timeline that can be rewound.
 class SimulatedRun final : public LabRun {
 public:
-    /// All of them outlive it.
+    /// All arguments must outlive the run.
     SimulatedRun(net::Loop& loop, const LabConfig& settings, LabRunListener& listener);
     ~SimulatedRun() override;
 
@@ -43,22 +43,22 @@ public:
 
 private:
     friend class PlaybackCommandHandler;
-    /// A step or a search that goes on.
+    /// A step or seek operation in progress.
     struct Task {
         swim::CommandId id = 0;
         sim::RunGoal goal;
         bool isSeek = false;
         base::LocalizedText resultText;
-        /// Where the search began.
+        /// Branch on which the seek started.
         sim::BranchId from = sim::kNoBranch;
-        /// The trace hash that is expected there.
+        /// Expected trace hash at the target position.
         std::optional<std::uint64_t> hash;
     };
-    /// How fast virtual time really goes.
+    /// Measurement of the actual simulation speed.
     struct SpeedSample {
         base::Instant wall{};
         base::Instant at{};
-        /// Only where that is slower than wanted.
+        /// Set only if the simulation is slower than requested.
         std::optional<double> actualSpeed;
     };
 
@@ -68,13 +68,14 @@ private:
                 base::LocalizedText resultText);
     void startSeekTask(swim::CommandId id, const base::Status& status, const sim::RunGoal& goal,
                        base::LocalizedText resultText);
-    /// Gives up what goes on.
+    /// Cancels the step or seek in progress, if any.
     void cancelTask();
     void advance();
     void finishTask();
     void finishSeek(const Task& task);
     void measureSpeed();
-    /// The timeline stands elsewhere, or its branches have other names or interventions.
+    /// Drops the cached marks and branches after the position, a branch name or the actions have
+    /// changed.
     void invalidateBranches();
 
     net::Loop& m_loop;
@@ -87,7 +88,7 @@ private:
     std::optional<Task> m_task;
     bool m_running = false;
     SpeedSample m_speedSample;
-    /// Shared by frames while nothing changes.
+    /// Shared between frames until invalidated.
     std::shared_ptr<const std::vector<sim::Mark>> m_marks;
     std::shared_ptr<const std::vector<LabBranch>> m_branches;
 };

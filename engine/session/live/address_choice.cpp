@@ -13,8 +13,7 @@ namespace swimscope::session {
 
 namespace {
 
-/// What the kernel tells whenever an interface or an address of this computer comes, goes or
-/// changes.
+/// Listens on a netlink socket for changes to this host's interfaces and addresses.
 class AddressChangeMonitor {
 public:
     AddressChangeMonitor() {
@@ -28,7 +27,8 @@ public:
     AddressChangeMonitor& operator=(const AddressChangeMonitor&) = delete;
     ~AddressChangeMonitor() { ::close(m_socket); }
 
-    /// Since the last call, as far as that is known; the first time too.
+    /// Returns true if anything changed since the last call. Also true on the first call and if
+    /// netlink is unavailable.
     bool hasChanged() {
         bool changed = std::exchange(m_first, false) || !m_subscribed;
         std::array<char, 4096> message;
@@ -98,7 +98,8 @@ AddressChoice chooseAddress(const base::Endpoint& bound,
         choice.address.port = configured->port == 0 ? bound.port : configured->port;
     } else if (bound.ip.isUnspecified()) {
         const auto source = peer ? net::sourceAddressFor(*peer) : std::nullopt;
-        // A way on this link alone is none to who is beyond it: the address for that comes later.
+        // A link-local source address is useless to a peer beyond the link. A routable address may
+        // be assigned later.
         const bool usable =
             source && !source->isLoopback() && (!source->isLinkLocal() || peer->isLinkLocal());
         choice.address.ip =

@@ -7,22 +7,23 @@
 #include "engine/base/phrase.h"
 #include "engine/net/local_address.h"
 
-/// Which address peers are told to dial.
+/// The advertise address of the local node, with messages for the user.
 namespace swimscope::session {
 
 struct AddressChoice {
     base::Endpoint address;
-    /// A sentence worth showing: peers cannot reach it, or strangers can.
+    /// Set if peers cannot reach the address, or if it is public and the traffic is unencrypted.
     std::optional<base::Phrase> warning;
-    /// A sentence about a choice that could have been another one.
+    /// Set if the address was selected automatically and there were alternatives.
     std::optional<base::Phrase> note;
 };
 
-/// The configured address if there is one; else the bound one; for an unspecified bound address the
-/// first private address of `interfaces`, else the first public one, else loopback. IPv4 always in
-/// its 4 byte form. `encrypted`: a gossip key is set. `towards` is a member: unless it is on this
-/// computer, the address by which packets leave for it comes before the first private one. Towards
-/// IPv6 only IPv6 counts, and beyond this link no address of the link alone.
+/// Selects the advertise address: the configured address if set, otherwise the bound address. For
+/// an unspecified bound address it picks the first private address in `interfaces`, then the first
+/// public one, then loopback. IPv4 addresses are returned in 4-byte form. `encrypted` is true if a
+/// gossip key is set. If `peer` is on another host, the source address of the route to it takes
+/// priority. An IPv6 peer requires an IPv6 address, and a peer beyond the local link excludes
+/// link-local addresses.
 AddressChoice chooseAddress(const base::Endpoint& bound,
                             const std::optional<base::Endpoint>& configured,
                             const std::vector<base::IpAddress>& interfaces, bool encrypted,
@@ -30,8 +31,8 @@ AddressChoice chooseAddress(const base::Endpoint& bound,
 
 using net::InterfaceAddress;
 using net::listInterfaceAddresses;
-/// The same without the names. Several follow the addresses of this computer, each of them every
-/// second, so they are only read again when the kernel has told of a change.
+/// Returns this host's interface addresses without their names. Several components call this every
+/// second, so the list is cached until the kernel reports a change.
 std::vector<base::IpAddress> interfaceAddresses();
 
 }  // namespace swimscope::session

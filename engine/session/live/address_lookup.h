@@ -12,28 +12,28 @@
 
 namespace swimscope::session {
 
-/// Members that only Serf's own lists name. memberlist forgets an address within a minute, so
-/// whoever comes later to a split sees names on its other side and has nowhere to ask. The agents
-/// remember where those were, and tell who asks them.
+/// Looks up the addresses of members that appear only in Serf's member lists. memberlist reaps an
+/// address within a minute, so a session that starts later sees only the names of nodes across a
+/// partition. Serf agents still store those addresses and return them on request.
 class AddressLookup {
 public:
-    /// `seed` decides the numbers of our questions.
+    /// `seed` determines the query IDs.
     explicit AddressLookup(std::uint64_t seed) : m_lastId(static_cast<std::uint32_t>(seed)) {}
 
-    /// Sees who is gone without an address; true when there is anybody.
+    /// Updates the set of failed members that have no address. Returns true if there are any.
     bool update(const diagnosis::ClusterStatus& status);
     std::size_t count() const { return m_nextQuery.size(); }
-    /// A member that may know: the one that answered last.
+    /// Sets the agent to query, which is the one that responded most recently.
     void setResponder(const poller::MemberViewRef& view) { m_view = view; }
-    /// Questions that are due: a few about each name, to whoever answered last. `replyAddress` is
-    /// where we listen.
+    /// Returns the queries that are due, addressed to the most recent responder. `replyTo` is the
+    /// poller's address.
     std::vector<poller::SendAppQuery> takeDueQueries(base::Instant now,
                                                      const base::Endpoint& replyTo);
-    /// Where somebody lost was, if that is what was heard.
+    /// Returns a command to poll the member if `gossip` is the response to a pending lookup.
     std::optional<poller::AddFormerMember> handleResponse(const poller::GossipReceived& gossip);
 
 private:
-    /// When each may be asked about again.
+    /// Earliest time of the next query for each member name.
     std::map<std::string, base::Instant> m_nextQuery;
     poller::MemberViewRef m_view;
     std::uint32_t m_lastId;

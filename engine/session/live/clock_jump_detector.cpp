@@ -7,9 +7,10 @@ namespace swimscope::session {
 
 namespace {
 
-/// Clocks are read one after the other, and slowly adjusted: less than this means nothing.
+/// Smaller differences are noise, because the clocks are read sequentially and are slewed.
 constexpr base::Duration kMinJump = std::chrono::seconds(1);
-/// Clocks are read every second: after such a gap this process was stopped, or its virtual machine.
+/// The clocks are read every second, so a gap this long means that the process or its virtual
+/// machine was stopped.
 constexpr base::Duration kMaxGap = std::chrono::seconds(10);
 
 }  // namespace
@@ -28,7 +29,7 @@ ClockReading readClocks(base::Instant steady) {
 #ifdef CLOCK_BOOTTIME
     ::clock_gettime(CLOCK_BOOTTIME, &time);
 #else
-    // The monotonic clock of other systems counts suspension, and so does the loop's.
+    // On other systems the monotonic clock includes suspend time, and so does the loop's clock.
     ::clock_gettime(CLOCK_MONOTONIC, &time);
 #endif
     reading.sinceBoot = std::chrono::duration_cast<base::Duration>(

@@ -6,30 +6,31 @@
 
 namespace swimscope::session {
 
-/// What this computer's clocks show at one moment.
+/// Values of this host's clocks at one point in time.
 struct ClockReading {
-    /// Stands still while the computer is suspended.
+    /// Monotonic clock that stops while the host is suspended.
     base::Instant steady{};
-    /// Goes on meanwhile, from any beginning.
+    /// Clock that keeps running during suspend. Its origin is arbitrary.
     base::Duration sinceBoot{};
     std::chrono::system_clock::time_point wall;
 };
-/// `steady` is the loop's clock.
+/// Reads the system clocks. `steady` is the current time of the event loop.
 ClockReading readClocks(base::Instant steady);
-/// What the calling thread has computed so far; waiting does not count.
+/// Returns the CPU time used by the calling thread.
 base::Duration threadCpuTime();
 
-/// Notices what a steady clock alone can not tell: that the computer has slept, and that somebody
-/// set its clock. Knows no clock itself.
+/// Detects system suspend and wall clock changes, which a monotonic clock alone cannot reveal. The
+/// caller supplies the clock readings.
 class ClockJumpDetector {
 public:
     explicit ClockJumpDetector(const ClockReading& first)
         : m_suspendReference(first), m_wallReference(first) {}
 
-    /// Suspended since the last call, the computer or this process alone. Called every second.
+    /// Returns true if the host or this process was suspended since the last call. Call this every
+    /// second.
     bool detectSuspend(const ClockReading& now);
-    /// The wall shows something else than the steady clock lets expect since the last time that
-    /// this was so.
+    /// Returns true if the wall clock has jumped relative to the monotonic clock since the last
+    /// detected jump.
     bool detectWallClockJump(const ClockReading& now);
 
 private:

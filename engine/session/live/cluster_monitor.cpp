@@ -14,8 +14,8 @@ namespace swimscope::session {
 
 namespace {
 
-/// Where our node is reached from this computer: what others are told may be an address of the
-/// network's that leads nowhere from within.
+/// Returns the address at which this host can reach the local node. The advertise address may be
+/// unreachable from here, for example behind NAT.
 std::string localPollAddress(const base::Endpoint& bound, const base::Endpoint& advertised) {
     const std::vector<base::IpAddress> interfaces = interfaceAddresses();
     if (std::find(interfaces.begin(), interfaces.end(), advertised.ip) != interfaces.end()) {
@@ -26,12 +26,12 @@ std::string localPollAddress(const base::Endpoint& bound, const base::Endpoint& 
         .toString();
 }
 
-/// A seed may name who is expected there, for a member that wants names.
+/// Strips the optional "NAME/" prefix from a seed.
 std::string withoutName(const std::string& seed) {
     return seed.substr(seed.find('/') + 1);
 }
 
-/// Measured links show what it is, or that it is over.
+/// Returns true if a connectivity measurement can confirm or resolve a finding with this cause.
 bool isLinkRelated(diagnosis::CauseCode cause) {
     using diagnosis::CauseCode;
     switch (cause) {
@@ -49,7 +49,8 @@ bool isLinkRelated(diagnosis::CauseCode cause) {
     }
 }
 
-/// Something is wrong or undecided, and it may be that only tables tell how it goes on.
+/// Returns true if there is a problem or an undecided verdict, which may require polling to
+/// resolve.
 bool needsAttention(const diagnosis::ClusterStatus& status) {
     return status.headline.severity != diagnosis::Severity::Info || status.undecidedUntil;
 }
@@ -95,7 +96,7 @@ base::Status ClusterMonitor::bind() {
     return {};
 }
 
-/// Unless we are told better, one socket for both families, where this computer has both.
+/// Binds a dual-stack socket if no bind address is configured and the host supports it.
 base::Result<std::unique_ptr<net::Sockets>> ClusterMonitor::bindSockets() {
     if (m_settings.bind.ip.isUnspecified() && m_settings.bind.port == 0) {
         auto both = net::Sockets::bind(m_loop, {base::IpAddress::parse("::").value(), 0});
@@ -106,8 +107,8 @@ base::Result<std::unique_ptr<net::Sockets>> ClusterMonitor::bindSockets() {
     return net::Sockets::bind(m_loop, m_settings.bind);
 }
 
-/// Where members can ping us: what the settings say, the bound address, or the one by which packets
-/// leave for the cluster.
+/// Returns the address at which members can ping the poller: the configured address, the bound
+/// address, or the source address of the route to the cluster.
 base::Endpoint ClusterMonitor::selectSelfAddress(base::Endpoint bound) const {
     if (bound.ip.isUnspecified() && !m_settings.advertise && m_settings.clusterIp) {
         if (const auto source = net::sourceAddressFor(*m_settings.clusterIp)) {
@@ -119,7 +120,7 @@ base::Endpoint ClusterMonitor::selectSelfAddress(base::Endpoint bound) const {
     }
     std::optional<base::Endpoint> advertise = m_settings.advertise;
     if (advertise && m_settings.settings.mode == AccessMode::Join) {
-        // The port is our node's.
+        // The configured port belongs to the local node.
         advertise->port = 0;
     }
     const bool autoSelect = bound.ip.isUnspecified() && !advertise;
@@ -129,12 +130,12 @@ base::Endpoint ClusterMonitor::selectSelfAddress(base::Endpoint bound) const {
         .address;
 }
 
-/// Members of a name with addresses of both families are asked from each of them.
+/// Returns the poller's address in the other IP family. A seed name can resolve to both families.
 std::optional<base::Endpoint> ClusterMonitor::secondarySelfAddress() const {
     if (m_settings.advertise || !m_bound.ip.isV6() || !m_bound.ip.isUnspecified()) {
         return std::nullopt;
     }
-    // Addresses of documentation (RFC 5737, RFC 3849): no route but the default one leads there.
+    // These are documentation addresses (RFC 5737, RFC 3849), which match only the default route.
     const auto probeTarget = base::IpAddress::parse(m_self.ip.isV4() ? "2001:db8::1" : "192.0.2.1");
     const base::Endpoint other =
         chooseAddress(m_bound, std::nullopt, interfaceAddresses(), false, probeTarget).address;
@@ -166,7 +167,7 @@ void ClusterMonitor::setMode(AccessMode mode) {
     if (mode == AccessMode::Observe && m_hasResponse) {
         startSampling();
     } else if (!wasTcpOnly && mode != AccessMode::Observe) {
-        // Sweeps go on; everything that sends more ends with this.
+        // Stop everything that sends additional traffic, then resume plain polling.
         submitInternal(poller::StopPolling{});
         startPolling();
     }
@@ -248,7 +249,7 @@ void ClusterMonitor::requestPoll() {
 
 void ClusterMonitor::wake() {
     if (m_idle) {
-        // The node is in the middle of telling it.
+        // Defer the poll, because this runs inside a callback of the local node.
         m_idle = false;
         schedule({}, [](ClusterMonitor& self) { self.restartPolling(); });
     }
@@ -271,12 +272,14 @@ void ClusterMonitor::detachLocalNode() {
     m_poller->setGossipCapture(false);
     m_analyzer.removeLocalNode(m_localNodeAddress);
     setLocalNodeAddress({});
-    // Whoever holds our name was lost with our node, until it is read again.
+    // Another node with the same name was removed along with the local node. The next poll restores
+    // it.
     m_analyzer.evaluate();
     restartPolling();
 }
 
-/// Whoever the seeds do not know any more may live on the other side of a split.
+/// Adds restored members as seeds, because a member that the seeds have reaped may be alive across
+/// a partition.
 void ClusterMonitor::addRestoredSeeds() {
     std::size_t remaining = kMaxRestoredSeeds;
     for (const diagnosis::MemberStatus& member : m_analyzer.status().members) {
@@ -310,7 +313,7 @@ void ClusterMonitor::submit(poller::PollerCommandId id, poller::PollerCommand co
         m_measurementId = id;
         m_failedLinkNodes.clear();
     } else if (std::holds_alternative<poller::StopPolling>(command)) {
-        // What was stopped is not begun again.
+        // Do not repeat a measurement that was stopped.
         m_failedLinkNodes.clear();
         m_idle = false;
         m_idleSuppressed = false;
@@ -367,7 +370,7 @@ void ClusterMonitor::onEvent(base::Instant now, poller::PollerEvent event) {
     }
     if (const auto* answered = std::get_if<poller::FetchSucceeded>(&event)) {
         if (!m_settings.clusterIp && answered->view->observer != m_settings.settings.name) {
-            // The seed's name may have led to either family.
+            // The seed's host name may have resolved to either IP family.
             m_settings.clusterIp = answered->view->address.ip;
             updateSelfAddress();
         }
@@ -385,12 +388,12 @@ void ClusterMonitor::onEvent(base::Instant now, poller::PollerEvent event) {
     m_report(std::move(event));
 }
 
-/// What a contact did becomes what is wrong with it before anybody hears of it.
+/// Turns the raw result of an endpoint check into a diagnosis before reporting it.
 void ClusterMonitor::onEndpointChecked(const poller::EndpointChecked& checked) {
     m_lastDiagnosis = {checked.id, diagnosis::diagnoseEndpoint(*checked.result)};
     const diagnosis::EndpointDiagnosis& finding = *m_lastDiagnosis.finding;
-    // Who asked for an examination alone wants to hear of it, and no more. Each key gets its turn,
-    // so that members who read different ones do not have us go to and fro.
+    // A standalone check only reports and does not switch keys. Each key is tried once, so that
+    // members with different keys cannot cause endless switching.
     const bool canSwitchKey = m_settings.settings.autoStart
                                   ? checked.id >= kInternalIds && m_localNodeAddress.empty()
                                   : m_poller->counters().failed > 0;
@@ -429,7 +432,7 @@ void ClusterMonitor::onResult(const poller::PollerResult& result) {
         if (std::exchange(m_measuring, !result.final) == result.final) {
             reportConnectionState();
         }
-        // One lost answer proves nothing: who asked once wants to know whether it was one.
+        // A single lost ack proves nothing, so measure the failed links of a user's request again.
         if (result.final && result.id < kInternalIds && !m_failedLinkNodes.empty()) {
             schedule({}, [among = std::exchange(m_failedLinkNodes, {})](ClusterMonitor& self) {
                 self.submitInternal(poller::MeasureConnectivity{{}, among});
@@ -439,11 +442,12 @@ void ClusterMonitor::onResult(const poller::PollerResult& result) {
     if (result.id >= kInternalIds) {
         return;
     }
-    // Whoever waits for the end of a command has then heard what it showed and cost.
+    // Report the status and traffic first, so that a caller waiting for the result already has
+    // them.
     m_analyzer.evaluate();
     reportTraffic();
     if (result.ok && result.id == m_fetchId && m_lastView) {
-        // Whoever typed it reads the table itself, and not only how long it is.
+        // A user who requested a fetch gets the member list itself, not just its size.
         events::MemberListing table;
         table.id = result.id;
         for (const poller::ViewRow& row : m_lastView->rows) {
@@ -461,7 +465,8 @@ void ClusterMonitor::onResult(const poller::PollerResult& result) {
                                         {}}));
 }
 
-/// Somebody looked at another cluster by hand: it is shown, and is no part of ours.
+/// Returns true if the view comes from a different cluster that the user fetched manually. It is
+/// displayed but not analyzed.
 bool ClusterMonitor::isForeign(const poller::MemberView& view) const {
     const diagnosis::ClusterStatus& status = m_analyzer.status();
     const auto isSeed = [&view](const auto& seed) { return seed.first == view.address; };
@@ -488,9 +493,9 @@ void ClusterMonitor::onResponse(const poller::MemberView& view) {
     }
 }
 
-/// A seed that does not answer is examined once, until it does, whoever else may answer.
+/// Diagnoses an unresponsive seed once per outage, even if other nodes respond.
 void ClusterMonitor::onNoResponse(const base::Endpoint& at) {
-    // Why a seed is silent is our node's to tell, which joins by it.
+    // The local node joins through the seeds and reports their failures itself.
     if (!m_localNodeAddress.empty()) {
         return;
     }
@@ -503,8 +508,8 @@ void ClusterMonitor::onNoResponse(const base::Endpoint& at) {
     }
 }
 
-/// Whoever hears that a round is over has heard what it showed. Where a seed by name lives only the
-/// watcher knows: it is examined when nobody at all answers.
+/// Evaluates a finished round before its end is reported. Seeds given by host name are diagnosed
+/// only if no node responds, because only the poller knows their addresses.
 void ClusterMonitor::onProgress(const poller::PollProgress& progress) {
     m_hasBacklog = !progress.done && progress.requested < progress.known;
     if (!progress.done) {
@@ -514,7 +519,7 @@ void ClusterMonitor::onProgress(const poller::PollProgress& progress) {
     m_analyzer.evaluateIfChanged();
     if (std::exchange(m_skippedCount, progress.skipped) != progress.skipped &&
         progress.skipped > 0) {
-        // A watcher counts no further than it could ask.
+        // The poller stops counting at its host limit.
         const std::string count =
             std::to_string(progress.skipped) +
             (m_analyzer.status().members.size() > poller::kMaxHosts ? "+" : "");
@@ -567,7 +572,7 @@ void ClusterMonitor::lookUpAddresses() {
     }
 }
 
-/// This computer may have moved to another network.
+/// Updates the poller's address in case this host has moved to another network.
 void ClusterMonitor::updateSelfAddress() {
     m_analyzer.setLocalAddresses(interfaceAddresses());
     if (const base::Endpoint self = selectSelfAddress(m_bound); self != m_self) {

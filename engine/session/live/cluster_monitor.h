@@ -17,69 +17,72 @@
 
 namespace swimscope::session {
 
-/// How a live session reads its cluster, on the engine thread: a watcher on sockets of its own, and
-/// the record of what it hears. A watching session is this and little else; a member has one beside
-/// its node, so that it knows what a watcher knows. One class because what is asked next depends on
-/// what was answered and on what the record concluded.
+/// Polls the cluster of a live session. It owns a poller with separate sockets and the analyzer
+/// that receives the poller's events. It runs on the engine thread in every mode, so Join mode has
+/// the same information as Observe mode. Kept as one class because the next request depends on both
+/// the responses and the analyzer's results.
 class ClusterMonitor {
 public:
     using EventHandler = LiveAnalyzer::EventHandler;
     using GossipHandler = std::function<void(const poller::GossipMessage&)>;
-    /// Our node's table as an answer from `asked`; nothing when it has none.
+    /// Returns the local node's member list as if fetched from `asked`, or null if the node has
+    /// none.
     using LocalViewProvider =
         std::function<poller::MemberViewRef(base::Instant, const base::Endpoint& target)>;
-    /// Ids from here on are our own requests; their outcomes are not shown.
+    /// First ID of the range for internal requests. Their results are not reported.
     static constexpr poller::PollerCommandId kInternalIds = poller::PollerCommandId{1} << 63;
 
     ClusterMonitor(net::Loop& loop, SessionConfig settings, EventHandler onEvent);
     ~ClusterMonitor();
 
-    /// Sockets; before the engine thread runs. An error is one sentence.
+    /// Binds the poller's sockets. Call this before the engine thread starts.
     base::Status bind();
-    /// Where members can ping us; known once it is bound.
+    /// Returns the address at which members can ping the poller. Valid after bind().
     const base::Endpoint& address() const { return m_self; }
     void start();
-    /// About once a second from the start on, and less often while it rests.
+    /// Performs periodic work. Called about once per second after start(), and less often while
+    /// idle.
     void tick();
-    /// The next round comes late, because nothing happens and nothing is wrong.
+    /// Returns true if polling has backed off because the cluster is healthy and unchanged.
     bool isIdle() const;
-    /// What may be sent from now on.
+    /// Sets the access mode, which determines what the poller may send.
     void setMode(AccessMode mode);
-    /// What is sent at this moment, while there is no node of ours.
+    /// Reports the current connection state. Does nothing in Join mode.
     void reportConnectionState();
-    /// Members that are alive or suspect.
+    /// Returns the number of members that are alive or suspect.
     std::size_t liveCount() const;
-    /// A node of ours runs beside the watcher: it is one more observer, and its cluster is looked
-    /// at from its table on, and it gets the gossip that members tell the watcher.
+    /// Adds the local node as an observer and as a poll seed. Gossip that the poller receives is
+    /// forwarded to it.
     void attachLocalNode(const std::string& name, const base::Endpoint& bound,
                          const base::Endpoint& advertised, GossipHandler onGossip,
                          LocalViewProvider localView);
-    /// The node runs at another address by now: nobody is missed at the old one.
+    /// Updates the local node's address, so that the old address is not reported as unresponsive.
     void onLocalNodeMoved(const std::string& name, const base::Endpoint& bound,
                           const base::Endpoint& advertised);
     void detachLocalNode();
-    /// The same while it runs on, because nobody takes it in: what it answers is no member's word.
+    /// Detaches a local node that is still running but was not admitted to the cluster. Its
+    /// responses are ignored.
     void excludeLocalNode(const std::string& name);
     bool hasLocalNode() const { return !m_localNodeAddress.empty(); }
-    /// Everybody's table now, and then in the usual rhythm. Where many wait for their turn it comes
-    /// anyway.
+    /// Starts a poll round now, unless the current round still has nodes queued.
     void requestPoll();
-    /// Our node has heard something about a member, and may be the first.
+    /// Ends the idle backoff. Called when the local node reports a membership change that the
+    /// poller may not have seen yet.
     void wake();
-    /// The outcome is told as one of swim's, like that of any command.
+    /// Submits a poller command. Its result is reported like that of any other session command.
     void submit(poller::PollerCommandId id, poller::PollerCommand command);
-    /// What nobody waits for.
+    /// Submits a poller command whose result is not reported.
     void submitInternal(poller::PollerCommand command);
-    /// The cluster's keys have changed while we read it.
+    /// Updates the poller's keys after the cluster's keys have changed.
     void setSecurity(wire::Security security);
-    /// Whether a stream that somebody here accepted is the watcher's own.
+    /// Returns true if `from` is the source address of a TCP connection opened by the poller.
     bool hasDialedFrom(const base::Endpoint& from) const { return m_driver->hasOutboundFrom(from); }
     LiveAnalyzer& analyzer() { return m_analyzer; }
     const LiveAnalyzer& analyzer() const { return m_analyzer; }
-    /// Somebody who is gone is neither shown nor looked for, until somebody lists it again.
-    /// As LocateFailedCommand; the answer is one sentence.
+    /// Enables address lookup for failed members (see LocateFailedCommand) and returns the result
+    /// text.
     base::Phrase enableAddressLookup();
-    /// Asks nobody any more.
+    /// Stops polling and closes the analyzer.
     void close();
 
 private:
@@ -87,7 +90,8 @@ private:
     base::Endpoint selectSelfAddress(base::Endpoint bound) const;
     std::optional<base::Endpoint> secondarySelfAddress() const;
     void updateSelfAddress();
-    /// Rounds read our node where `place` says, and without a stream; "" is no node.
+    /// Makes poll rounds read the node at `address` in-process instead of over TCP. Empty means no
+    /// local node.
     void setLocalNodeAddress(std::string address);
     void addRestoredSeeds();
     void restartPolling();
@@ -103,7 +107,8 @@ private:
     void onNoResponse(const base::Endpoint& at);
     void onProgress(const poller::PollProgress& progress);
     void reportTraffic();
-    /// Where members doubt each other, their links tell whom to believe.
+    /// Measures connectivity when a finding suggests link problems, to determine which member views
+    /// are reliable.
     void autoMeasureConnectivity();
     void lookUpAddresses();
     void schedule(base::Duration delay, std::function<void(ClusterMonitor&)> work);
@@ -117,51 +122,55 @@ private:
     poller::Poller::Counters m_lastCounters;
     base::Endpoint m_bound;
     base::Endpoint m_self;
-    /// Where those were who are known from an earlier start.
+    /// Addresses of members restored from the state file.
     std::vector<std::string> m_restoredSeeds;
     AddressLookup m_addressLookup;
     bool m_lookupEnabled = false;
-    /// Where our own node is read; "" while there is none.
+    /// Address at which the local node is polled. Empty if there is no local node.
     std::string m_localNodeAddress;
-    /// Our node's name while nobody takes it in.
+    /// Name of the local node while it is not admitted to the cluster.
     std::string m_excludedName;
     GossipHandler m_onGossip;
     LocalViewProvider m_localView;
     std::vector<poller::GossipMessage> m_gossip;
     bool m_started = false;
-    /// Since when the contact level is this.
+    /// Time of the last access mode change.
     base::Instant m_modeSince{};
-    /// The next round comes late, because nothing happens.
+    /// True if polling has backed off because nothing is changing.
     bool m_idle = false;
-    /// It would, but something is wrong or undecided.
+    /// True if the idle backoff is suppressed because of a problem or an undecided verdict.
     bool m_idleSuppressed = false;
-    /// The round of now has not come to everybody yet.
+    /// True if the current poll round has not contacted every node yet.
     bool m_hasBacklog = false;
     bool m_hasResponse = false;
-    /// Told last.
+    /// Last reported number of members skipped because they are outside the seeds' networks.
     std::size_t m_skippedCount = 0;
     bool m_tcpOnly = false;
     std::optional<base::Instant> m_lastMeasurement;
-    /// The last command to measure links, and whether that goes on.
+    /// ID of the last connectivity measurement, and whether it is still running.
     poller::PollerCommandId m_measurementId = 0;
     bool m_measuring = false;
-    /// Members of the pairs of which it found no way.
+    /// Nodes at either end of a link that failed in the last measurement.
     std::set<std::string> m_failedLinkNodes;
-    /// Open ones; keys stay as they are meanwhile, because findings name them by their places.
+    /// Endpoint checks in progress. The key order must not change meanwhile, because diagnoses
+    /// refer to keys by index.
     std::set<poller::PollerCommandId> m_pendingChecks;
-    /// Who reads another one of our keys than the first, until that one is the first.
+    /// Diagnosis of a node that accepts a secondary key. Cleared when that key becomes the primary
+    /// key.
     std::optional<diagnosis::EndpointDiagnosis> m_keyMismatch;
     std::size_t m_keyChanges = 0;
-    /// Seeds whose present silence has been examined; the empty one stands for those by name.
+    /// Unresponsive seeds that have already been diagnosed. The empty endpoint represents all seeds
+    /// given by host name.
     std::set<base::Endpoint> m_diagnosed;
-    /// What the last examination led to, and whose: its outcome follows at once.
+    /// Diagnosis and command ID of the last endpoint check. The command's result follows
+    /// immediately.
     events::EndpointDiagnosed m_lastDiagnosis;
-    /// The last table that came, and the last peek that a person asked for.
+    /// The last member view received, and the ID of the last fetch requested by the user.
     poller::MemberViewRef m_lastView;
     poller::PollerCommandId m_fetchId = 0;
     poller::PollerCommandId m_lastInternalId = kInternalIds;
     std::vector<poller::PollerEvent> m_events;
-    /// Expires with the watch, for what is still planned then.
+    /// Lifetime guard for timers that fire after the monitor is destroyed.
     std::shared_ptr<ClusterMonitor*> m_alive = std::make_shared<ClusterMonitor*>(this);
 };
 

@@ -34,7 +34,7 @@ base::Phrase summarizeMembers(const std::vector<swim::Member>& members) {
                         states);
 }
 
-/// Whoever only reads has no node that could do it.
+/// Returns true if the command requires the local node, which exists only in Join mode.
 bool needsNode(const SessionCommand& command) {
     return std::visit(
         [](const auto& alternative) {
@@ -247,7 +247,7 @@ void CommandRunner::operator()(const PingCommand& ping) {
         request.to = *to;
     } else if (std::as_const(controller()).host().appNode().node().table().find(ping.node) ==
                swim::MemberTable::kNone) {
-        // Whoever is not let in lists nobody, and still knows from the others' tables who is where.
+        // A local node that was not admitted has an empty member list, so use the polled address.
         for (const diagnosis::MemberStatus& known :
              m_engine.m_monitor->analyzer().status().members) {
             if (known.name() == ping.node) {
@@ -427,7 +427,8 @@ void CommandRunner::operator()(const ConnectivityCommand& measure) {
 }
 
 void CommandRunner::operator()(const poller::PollerCommand& command) {
-    // Who taps by hand is at Tap, and everybody sees that.
+    // Starting or stopping gossip sampling manually changes the access mode, so that the change is
+    // visible.
     const auto* sample = std::get_if<poller::SampleGossip>(&command);
     if (sample != nullptr && !m_engine.m_controller && m_engine.m_settings.settings.autoStart) {
         return m_engine.setMode(

@@ -10,9 +10,10 @@
 
 namespace swimscope::session {
 
-/// Does one command on a live engine. What the node does itself it answers itself; the rest is
-/// answered here, once. What only a member can do is refused below Join. It is one class because
-/// it is the visitor of the Command variant.
+/// Executes one command on a live engine. The local node reports the results of commands passed to
+/// it, and this class reports exactly one result for the rest. Commands that need the local node
+/// fail outside Join mode. Kept as one class because it is the visitor of the SessionCommand
+/// variant.
 class CommandRunner {
 public:
     CommandRunner(LiveEngine& engine, swim::CommandId id) : m_engine(engine), m_id(id) {}
@@ -43,9 +44,10 @@ private:
     JoinController& controller() { return *m_engine.m_controller; }
     void sendToNode(swim::Command command);
     void sendBroadcast(base::Result<swim::Broadcast> broadcast);
-    /// Where no datagram arrives: one of the members hears it over TCP, if they all pass it on.
+    /// Sends a broadcast to one member over TCP when UDP is blocked. Works only if all members
+    /// retransmit it.
     void sendBroadcastOverTcp(swim::Broadcast broadcast, const std::vector<swim::Member>& members);
-    /// What is new about us.
+    /// Announces the local node's updated metadata to the cluster.
     void announceMetadata();
     /// Returns the application of `recipient`, or by default of every peer that has not left.
     std::set<apps::Application> findApplications(
@@ -58,7 +60,7 @@ private:
     void reply(bool ok, base::LocalizedText text);
     void reply(const base::Status& status, base::LocalizedText successText);
     apps::AppProtocol& app();
-    /// What was announced by hand is announced again by every later node of this session.
+    /// Stores metadata set by the user, so that a restarted local node announces it again.
     void storeMetadata(apps::Tags tags, base::Bytes meta);
     void listKeys();
 

@@ -10,13 +10,13 @@
 
 namespace swimscope::session {
 
-/// A live lab for somebody who has no cluster at hand, which our own node joins as a program from
-/// outside. Lives on the loop's thread.
+/// Loopback cluster for users who have no cluster of their own. It is a live lab that the local
+/// node joins as an external node. Runs on the loop thread.
 class DemoCluster {
 public:
     using OnChange = std::function<void(const events::DemoNode&)>;
 
-    /// `settings` says how many and how they speak (timing, keys, label, dialect).
+    /// `settings` provides the node count, timing, keys, label and application protocol.
     DemoCluster(net::Loop& loop, const LiveSettings& settings, OnChange onChange);
 
     /// Starts the nodes and runs the loop until the seed lists all of them. Call it before the
@@ -24,12 +24,12 @@ public:
     base::Status startNodes();
     /// Reports every node to the `onChange` callback.
     void reportNodes();
-    /// Where another node joins them.
+    /// Returns the address through which other nodes can join.
     std::string seed() const { return m_cluster.addressOf(1).toString(); }
     bool contains(const std::string& name) const { return static_cast<bool>(find(name)); }
-    /// Gone at once, without a word to the others. An error when there is no such running node.
+    /// Kills a node without a graceful leave. Fails if no running node has this name.
     base::Status kill(const std::string& name);
-    /// Back under the same name and address.
+    /// Restarts a killed node with the same name and address.
     base::Status restart(const std::string& name);
 
 private:

@@ -43,7 +43,7 @@ bool isReadable(int descriptor, int timeoutMs) {
     return ::poll(&request, 1, timeoutMs) > 0;
 }
 
-/// It is readable from then on, and not before.
+/// Arms the timer so that its descriptor becomes readable after `time`.
 void setTimer(int timer, base::Duration time) {
     const auto seconds = std::chrono::floor<std::chrono::seconds>(time);
     const itimerspec once{{}, {seconds.count(), std::chrono::nanoseconds(time - seconds).count()}};
@@ -69,7 +69,8 @@ struct OwnedDescriptor {
 struct FallbackPingResponder::Impl final : wire::PacketSink {
     using Clock = std::chrono::steady_clock;
 
-    /// Datagrams on their way to the engine thread, and since when it has taken none of them.
+    /// Tracks the packets queued for the engine thread and the time since which it has made no
+    /// progress.
     struct Handover {
         explicit Handover(FallbackPingResponder::PacketHandler handler)
             : onPacket(std::move(handler)) {}
@@ -92,7 +93,7 @@ struct FallbackPingResponder::Impl final : wire::PacketSink {
     }
 
     void run();
-    /// False when the stand-in ends first.
+    /// Waits until `descriptor` is readable. Returns false if the responder is stopped first.
     bool waitReadable(int descriptor) const;
     bool isEngineHung() const;
     bool receivePacket();
@@ -104,16 +105,16 @@ struct FallbackPingResponder::Impl final : wire::PacketSink {
     net::Loop& loop;
     const int socket;
     const OwnedDescriptor stopEvent{eventfd(0, EFD_CLOEXEC), "eventfd"};
-    /// Readable unless it rests.
+    /// Readable except during sleepFor().
     const OwnedDescriptor wakeTimer{::timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC),
                                     "timerfd_create"};
     const Node node;
     const std::shared_ptr<Handover> handover;
 
-    /// Of the thread alone.
+    /// Used only by the helper thread.
     std::array<std::uint8_t, wire::kMaxDatagram> buffer{};
     asio::ip::udp::endpoint from;
-    /// No honest ping inflates to more than a datagram holds.
+    /// A legitimate ping never decompresses to more than the maximum packet size.
     wire::PacketDecoder decoder{wire::kMaxDatagram};
     wire::Scratch scratch;
     base::Random random{randomSeed()};
@@ -142,13 +143,13 @@ bool FallbackPingResponder::Impl::isEngineHung() const {
     return handover->since && Clock::now() - *handover->since > kMaxFallbackTime;
 }
 
-/// False when no datagram waits.
+/// Reads and handles one packet. Returns false if none is waiting.
 bool FallbackPingResponder::Impl::receivePacket() {
     auto length = static_cast<socklen_t>(from.capacity());
     const ssize_t size =
         ::recvfrom(socket, buffer.data(), buffer.size(), MSG_DONTWAIT, from.data(), &length);
     if (size < 0) {
-        // Any other error is that of an earlier datagram; the next one may be good.
+        // Other errors refer to an earlier packet, so keep reading.
         return errno != EAGAIN && errno != EBADF;
     }
     from.resize(length);

@@ -11,34 +11,31 @@
 
 namespace swimscope::session {
 
-/// Answers pings in place of an engine thread that is at heavy work, so that a node that is only
-/// busy is not taken for dead.
-///
-/// It has a thread of its own, which sleeps until datagrams wait and gives the engine
-/// kEngineStallThreshold to take them. Then it takes them itself: a ping for us is answered, and
-/// each of them is handed to the engine, which does all that it always does. That a ping is then
-/// answered twice disturbs nobody. An engine that has taken nothing for kMaxFallbackTime hangs, and
-/// the others shall see it.
+/// Answers pings while the engine thread is busy, so that peers do not declare a busy node dead.
+/// A helper thread waits for UDP packets and gives the engine kEngineStallThreshold to read them.
+/// It then reads them itself, acks pings for the local node and forwards every packet to the
+/// engine. The resulting duplicate acks are harmless. If the engine processes nothing for
+/// kMaxFallbackTime, it is considered hung and the responder stops answering.
 class FallbackPingResponder {
 public:
     struct Node {
         std::string name;
-        /// Pings of nodes that do not say their name are not answered.
+        /// If true, pings without a source node name are ignored.
         bool namesRequired = false;
     };
-    /// What the engine thread does with a datagram that was taken in its place.
+    /// Called on the engine thread for each packet that the responder has read.
     using PacketHandler = std::function<void(const base::Endpoint& from, base::BytesView bytes)>;
 
-    /// The socket has to outlive it. Throws std::runtime_error if no file descriptor or thread is
-    /// available.
+    /// The socket must outlive the responder. Throws std::runtime_error if no file descriptor or
+    /// thread is available.
     FallbackPingResponder(net::Loop& loop, int udpSocket, Node node, const wire::Security& security,
                           PacketHandler onPacket);
     ~FallbackPingResponder();
 
-    /// Once it is done with the next datagrams it sleeps until this time is over, which is above 0;
-    /// a later call takes the place of this.
+    /// Makes the helper thread sleep until `time` has elapsed, once it has handled the next
+    /// packets. `time` must be positive. A later call replaces the deadline.
     void sleepFor(base::Duration time);
-    /// Keys can change while a node runs.
+    /// Updates the keys and verification flags, which can change at run time.
     void setSecurity(const wire::Security& security);
 
 private:

@@ -18,10 +18,10 @@ using events::SessionNotice;
 namespace {
 
 const swim::Leave kLeave{.pushPulls = swim::kAnnouncingPushPulls};
-/// More than one, whose own UDP might be blocked.
+/// Ping several peers, because a single peer's UDP might be blocked.
 constexpr std::uint32_t kSilencePingCount = 3;
 
-/// Why whoever gave this table does not let us in; nothing where others may join.
+/// Returns the reason why the cluster in this view cannot be joined, or nullopt if it can.
 std::optional<base::Phrase> findJoinBarrier(const poller::MemberView& view) {
     if (view.tcpOnly) {
         return base::phrase(
@@ -63,8 +63,8 @@ base::Status JoinController::makeHost(std::vector<base::Endpoint> listen) {
     const LiveSettings& settings = m_settings.settings;
     auto sockets = net::Sockets::bind(m_loop, listen);
     if (!sockets && (settings.bind.empty() || m_bound.port != 0)) {
-        // An agent of this computer has the usual port, or somebody took ours while the node was
-        // started anew; any other one serves as well.
+        // A local agent may use the default port, or another process took the port during the
+        // restart. Any free port works.
         listen.front().port = 0;
         sockets = net::Sockets::bind(m_loop, listen);
     }
@@ -73,8 +73,8 @@ base::Status JoinController::makeHost(std::vector<base::Endpoint> listen) {
     }
     m_bound = (*sockets)->local();
     AddressChoice address = selectAddress();
-    // Without a network there is none to choose: the one that others know is ours until it is back.
-    // Whoever moves first says goodbye under the old one.
+    // Keep the address that peers know while the network is down, and during a move until the leave
+    // has been sent.
     const bool offline = address.address.ip.isLoopback() && !m_address.address.ip.isLoopback();
     const bool keepAddress = m_move == MovePhase::Reviving || offline;
     if (m_host != nullptr || !m_announced || !keepAddress) {
@@ -133,7 +133,8 @@ void JoinController::start(std::vector<std::string> seeds) {
     m_seeds = std::move(seeds);
     reportIdentity();
     m_host->start();
-    // Whoever reads first speaks the right language from the first word, under a name of its own.
+    // Poll before joining, so that the node uses the right application protocol and a free name
+    // from its first message.
     if (!m_settings.settings.autoStart || m_seeds.empty()) {
         join();
     } else {
@@ -142,14 +143,15 @@ void JoinController::start(std::vector<std::string> seeds) {
         }
         m_earliestJoin = m_loop.now() + kPreJoinPollTimeout;
         if (m_settings.settings.keys.size() > 1) {
-            // The first may be the wrong one, and then nothing can be read before it is known.
+            // The primary key may be wrong, in which case polls fail until the right key is found.
             m_earliestJoin += kPreJoinPollTimeout;
             m_seedDiagnoser.diagnose(m_seeds, m_hooks.diagnoseSeed);
         }
     }
 }
 
-/// Who is only listed under our name may be an earlier node of ours that has died.
+/// An entry with the local node's name is not yet a conflict, because it may be an earlier local
+/// node that died.
 void JoinController::handleView(const poller::MemberView& view) {
     const std::string& name = m_settings.settings.name;
     m_lastPolled = view.observer == name ? m_lastPolled : m_loop.now();
@@ -201,12 +203,13 @@ void JoinController::handleView(const poller::MemberView& view) {
             return m_hooks.onNameTaken(entry->identity->address());
         }
         if (!m_nameWaitDeadline) {
-            // A round asks nobody twice by one name, and our own node has it too.
+            // Fetch it explicitly, because a poll round contacts each name only once and the local
+            // node has the same name.
             m_nameWaitDeadline = m_loop.now() + kPreJoinPollTimeout;
             m_hooks.fetch(entry->identity->address().toString());
         }
     }
-    // Another node in place of this one asks in its turn.
+    // If the node is being restarted, the new node resumes the pending join.
     if (!detectApp(view) && canResume) {
         resumePendingJoin(std::nullopt);
     }
@@ -284,7 +287,7 @@ AddressChoice JoinController::selectAddress() const {
     return choice;
 }
 
-/// Our node listens on all of them, so no program but it can answer there.
+/// The local node listens on all interfaces, so no other program can respond at such an address.
 bool JoinController::isAlternateLocalAddress(const base::Endpoint& address) const {
     return !m_settings.advertise && m_bound.ip.isUnspecified() && address.port == m_bound.port &&
            address != m_address.address && !address.ip.isLoopback() &&
@@ -292,7 +295,8 @@ bool JoinController::isAlternateLocalAddress(const base::Endpoint& address) cons
 }
 
 void JoinController::restartNode(std::vector<base::Endpoint> listen) {
-    // The port stays ours, so that whoever knows it finds the new node there; or nobody does.
+    // Keep the port so that peers find the new node. An unreachable node uses an ephemeral port so
+    // that they do not.
     listen.front().port = m_inbound == InboundCheck::Unreachable ? 0 : m_bound.port;
     m_loop.after({}, [weak = std::weak_ptr<JoinController*>(m_alive), listen = std::move(listen)] {
         const auto alive = weak.lock();
@@ -321,7 +325,7 @@ void JoinController::restartNode(std::vector<base::Endpoint> listen) {
     });
 }
 
-/// The seeds, and whoever was alive when we last had company.
+/// Joins through the seeds and the last known live peers.
 void JoinController::join() {
     if (m_nameWaitDeadline && m_loop.now() < *m_nameWaitDeadline) {
         return;
@@ -333,7 +337,7 @@ void JoinController::join() {
         if (*m_staleEntry != m_address.address) {
             return reviveStaleEntry();
         }
-        // Whoever comes back where it was is the same member.
+        // A node that returns at the same address is the same member, so no leave is needed.
         m_staleEntry.reset();
     }
     std::vector<std::string> all = m_seeds;
@@ -446,7 +450,7 @@ bool JoinController::isForeignCluster(const poller::MemberView& view) const {
     const swim::MemberTable& table = std::as_const(*m_host).appNode().node().table();
     return livePeerCount() > 0 &&
            isDisjointCluster(view, m_settings.settings.name, [&](const std::string& name) {
-               // Both sides of a split forget each other, and may be joined again.
+               // Both sides of a partition reap each other, and rejoining them is not a merge.
                return table.find(name) != swim::MemberTable::kNone ||
                       (m_hooks.isKnown && m_hooks.isKnown(name));
            });
@@ -457,7 +461,7 @@ void JoinController::compareSeeds(const poller::MemberView& view) {
     m_seedClusters.handleView(view, m_settings.settings.name);
     if (std::exchange(m_mergeBlocked, m_mergeBlocked && m_seedClusters.hasMultipleClusters()) &&
         !m_mergeBlocked) {
-        // They have found each other without us.
+        // The seeds' clusters have merged on their own.
         m_refusal.reset();
         m_inbound = InboundCheck::Unknown;
         joinIfReachable();
@@ -467,7 +471,7 @@ void JoinController::compareSeeds(const poller::MemberView& view) {
     }
 }
 
-/// Whoever has to wait for a table is asked again by the next look.
+/// If a seed's member list is still pending, the next tick retries the join.
 bool JoinController::wouldMerge() {
     if (m_inbound == InboundCheck::Overridden) {
         return false;
@@ -498,14 +502,15 @@ bool JoinController::leave(swim::CommandId id, const diagnosis::ClusterStatus& s
     const bool hasSeeds = (!m_seeds.empty() || !m_lastKnown.empty()) && !m_nameCheck.blocksJoin();
     const bool mayBeListed =
         !m_state.isOutside() && ((m_announced && hasSeeds) || livePeerCount() > 0);
-    // Our node's table may name thousands who never were; and whoever never took us in is told
-    // nothing.
+    // Notify peers that are known to respond first, because the member list may contain thousands
+    // of bogus entries. Skip this if the node was never admitted.
     for (const diagnosis::MemberStatus& member : status.members) {
         if (mayBeListed && leave.priorityPeers.size() < kMaxLastKnown && isRespondingPeer(member)) {
             leave.priorityPeers.push_back(member.address());
         }
     }
-    // Whoever shares this computer hears it even when nobody else does.
+    // Notify remote peers first. A peer on this host acknowledges the leave even when the network
+    // is down.
     std::stable_partition(leave.priorityPeers.begin(), leave.priorityPeers.end(),
                           [this](const base::Endpoint& at) { return !isColocated(at.ip); });
     m_host->command(id, std::move(leave));
@@ -539,7 +544,7 @@ void JoinController::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent even
     m_leaveAcked = m_leaveAcked || (exchange && exchange->initiated && nodeHasLeft &&
                                     !(m_hadRemotePeers && isColocated(exchange->peer.ip)));
     if (result && result->final && m_leaving == result->id) {
-        // It took no time where there was nobody to tell.
+        // The result has no duration if there was no peer to notify.
         if (m_leaveAcked || !result->elapsed) {
             return finishLeave(*result);
         }
@@ -567,11 +572,12 @@ void JoinController::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent even
     m_hooks.onEvent(now, std::move(event));
 }
 
-/// What was sent is told by the node; that it was heard, only by somebody's answer.
+/// Completes the leave. The node's result only shows that the leave was sent, so it becomes a
+/// failure if no peer acknowledged it.
 void JoinController::finishLeave(swim::CommandResult result) {
     m_leaving.reset();
     m_left = true;
-    // Without a network everybody has long been dead for our node, and we are so for them.
+    // Without a network, the local node and its peers have already marked each other dead.
     const bool cutOff = !isOnline() && !m_state.isOutside();
     m_leaveUnacked = !m_leaveAcked && (result.elapsed || cutOff);
     if (m_leaveUnacked) {
@@ -597,17 +603,17 @@ void JoinController::onSeedResult(bool failed, const base::LocalizedText& text) 
     reportNotice(SessionNotice::Severity::Info, text);
 }
 
-/// A seed that fails is told about once for each reason, however often it is asked again.
+/// Reports a seed failure once per reason, regardless of the number of retries.
 void JoinController::onSeedsDiagnosed(const diagnosis::EndpointDiagnoses& findings) {
-    // Others may have found us while the seeds were examined.
+    // Peers may have contacted the local node while the seeds were being diagnosed.
     if ((m_seedFailure.reason.empty() && m_announced) || livePeerCount() > 0) {
         return;
     }
-    // The watcher that examined them has the keys that our node has now.
+    // The key index is valid here, because the poller has the same keys as the local node.
     const auto& keys = std::as_const(*m_host).appNode().node().security().keyring.keys();
     for (const diagnosis::EndpointDiagnosis& finding : findings) {
         if (finding.key && *finding.key < keys.size()) {
-            // The seeds are asked again soon, and read this one.
+            // The next attempt to join the seeds uses this key.
             m_host->command(kSwitchKey, swim::KeyUse{keys[*finding.key]});
             if (!m_announced) {
                 m_earliestJoin = m_loop.now() + kPreJoinPollTimeout;
@@ -698,7 +704,8 @@ bool JoinController::isOnline() const {
         return true;
     }
     const std::vector<base::IpAddress> interfaces = interfaceAddresses();
-    // A cable alone gives every interface an address that reaches no further than it.
+    // Any connected interface gets a link-local address, which does not prove that the network is
+    // up.
     return std::any_of(interfaces.begin(), interfaces.end(), [&self](const base::IpAddress& ip) {
         return !ip.isLoopback() && (!ip.isLinkLocal() || self.isLinkLocal());
     });
@@ -794,12 +801,13 @@ void JoinController::tick(const diagnosis::ClusterStatus& status) {
     pollUntilListed();
     const bool hasLivePeers = inputs.livePeers > 0;
     if (hasLivePeers && !m_announced) {
-        // Somebody looked for an earlier node at this address and took us in before we asked.
+        // A peer reconnected to an earlier node at this address and added the local node before it
+        // joined.
         startInboundCheck();
     }
     if (m_inbound == InboundCheck::Pending && m_loop.now() >= m_inboundDeadline) {
         m_inbound = InboundCheck::Unreachable;
-        // One of them each second, for as long as it takes.
+        // Keep requesting reverse probes, from one member per second, until one arrives.
         m_hooks.requestReverseProbes(status.members.size() * kReverseProbeInterval);
         hasLivePeers ? leaveAndRejoin() : restartNode(m_settings.listen);
     }
@@ -821,7 +829,8 @@ void JoinController::storeMetadata(const LiveSettings& settings) {
 
 namespace {
 
-/// Acks and gossip: our own watcher pings our node too, and sends neither.
+/// Counts received acks and gossip. Pings are excluded because the session's own poller also pings
+/// the local node.
 std::uint64_t countReceived(const swim::Counters& counters) {
     using wire::MessageType;
     std::uint64_t received = 0;
@@ -834,8 +843,8 @@ std::uint64_t countReceived(const swim::Counters& counters) {
 
 }  // namespace
 
-/// Where most members are gone, all probes of our node may go to those. Its silence then says
-/// nothing of our own network until somebody was pinged who is known to be there.
+/// Pings peers that are known to respond. If most members are down, all regular probes may target
+/// them, so the lack of acks would not prove a local network problem.
 void JoinController::pingRespondingPeers(const diagnosis::ClusterStatus& status,
                                          const JoinInputs& inputs) {
     const swim::Node& node = std::as_const(*m_host).appNode().node();
@@ -863,7 +872,7 @@ void JoinController::pingRespondingPeers(const diagnosis::ClusterStatus& status,
 void JoinController::resetIfIsolated(const JoinInputs& inputs) {
     const swim::Node& node = std::as_const(*m_host).appNode().node();
     const std::uint64_t received = countReceived(node.counters());
-    // Nobody owes a word to whom nobody lists yet.
+    // No traffic is expected while no peer lists the local node.
     if (received != m_receivedCount || (received == 0 && inputs.listedBy == 0)) {
         m_receivedCount = received;
         m_lastReceived = m_loop.now();
@@ -875,7 +884,8 @@ void JoinController::resetIfIsolated(const JoinInputs& inputs) {
                                     census[static_cast<std::size_t>(swim::State::Suspect)];
     const base::Duration timeout =
         std::max<base::Duration>(kIsolationTimeout, 3 * node.options().probeInterval);
-    // Whether tables still come decides what the silence means, and no round may be due in time.
+    // Poll now to distinguish blocked UDP from a full outage. The next regular round may come too
+    // late.
     const base::Instant halfway = m_lastReceived + timeout / 2;
     if (inputs.livePeers > 0 && m_loop.now() > halfway &&
         std::max(m_lastPolled, m_lastSilencePoll) <= halfway) {
@@ -885,25 +895,26 @@ void JoinController::resetIfIsolated(const JoinInputs& inputs) {
     if (m_move == MovePhase::Leaving || m_loop.now() < m_lastReceived + timeout) {
         return;
     }
-    // Where tables come all the same only datagrams are lost.
+    // If polls still succeed over TCP, only UDP is blocked.
     const bool pollsSucceed = m_lastPolled > halfway;
     m_inboundUdpBlocked = inputs.livePeers > 0 && inputs.listedBy + inputs.suspectedBy > 0 &&
                           (pollsSucceed || m_inboundUdpBlocked);
     const swim::Slot self = node.table().find(m_settings.settings.name);
     if (m_inboundUdpBlocked && inputs.suspectedBy > 0 && self != swim::MemberTable::kNone &&
         node.table().incarnation(self) == inputs.suspectedIncarnation) {
-        // No datagram tells our node of the suspicion, and none would carry its refutation.
+        // Refute through push/pull, because UDP delivers neither the suspicion nor the refutation.
         swim::UpdateNode refutation;
         refutation.pushPulls = swim::kAnnouncingPushPulls;
         m_host->command(/*id=*/0, refutation);
     }
-    // Whom others list is pinged over streams, and accuses nobody. Of a single other nobody is
-    // told, and who was never heard is kept out by something else.
+    // No restart is needed if TCP probes still succeed, because the node then suspects no peer. A
+    // single peer has no third node to be misinformed, and a node that never received anything has
+    // a different problem.
     if (m_inboundUdpBlocked || received == 0 || liveCount < 3) {
         return;
     }
     if (m_inbound != InboundCheck::Overridden) {
-        // Members are to show that their datagrams arrive before we join.
+        // If TCP still works, repeat the inbound UDP check before rejoining.
         m_inbound = pollsSucceed ? InboundCheck::Unknown : InboundCheck::Passed;
     }
     m_lastReceived = m_loop.now();
@@ -948,8 +959,8 @@ void JoinController::reviveStaleEntry() {
     restartNode(m_settings.listen);
 }
 
-/// It comes at once, because they ping us there in vain. That others are alive for us says too
-/// little: after a sleep it is what we knew before.
+/// The leave must follow quickly, because peers' probes to the old address fail. Live peers alone
+/// do not prove the rejoin, because the member list is stale after a suspend.
 void JoinController::leaveOnceRevived(bool hasLivePeers) {
     if (m_move == MovePhase::Reviving &&
         ((hasLivePeers && !m_host->isJoining()) || m_loop.now() > *m_moveStart + kReviveTimeout)) {

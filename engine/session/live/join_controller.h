@@ -20,41 +20,43 @@
 
 namespace swimscope::session {
 
-/// Our node while we are a member, and how it keeps its contact by itself:
+/// Owns the local node in Join mode and keeps it joined:
 ///
-/// - it speaks what the cluster speaks: with the dialect "auto" it joins once a table was read;
-/// - it announces nothing while somebody else answers under its name;
-/// - before that a member is asked to ping us: whom the others cannot reach they would accuse all
-///   the time, so it does not join before they can, unless it is told so once more;
-/// - whenever nobody else is alive for it, it asks the seeds and the last known members again;
-/// - when this computer's address has changed it moves. Peers hold a name to its old address until
-///   it has left or is forgotten (protocol.md 4.4, 5.7), so the node first comes back under its old
-///   address and leaves, and then joins under the new one.
+/// - With the application "auto", it joins after a poll has detected the cluster's protocol.
+/// - It announces nothing while another node responds under the same name.
+/// - It first requests a reverse probe, because peers would constantly suspect an unreachable node.
+///   It joins only after the probe arrives or the user forces the join.
+/// - Whenever there are no live peers, it retries the seeds and the last known members.
+/// - It handles address changes. Peers bind a name to its old address until the node leaves or is
+///   reaped (protocol.md 4.4, 5.7), so the node rejoins under the old address, leaves, and then
+///   joins under the new one.
 ///
-/// Lives on the engine thread. One class because each of these decides what the one node does next.
+/// Runs on the engine thread. Kept as one class because all of these rules decide the next step of
+/// the same node.
 class JoinController {
 public:
     struct Hooks {
-        /// What the node tells; outcomes of our own questions to it aside.
+        /// Called for each event of the local node, except the results of internal commands.
         std::function<void(base::Instant, apps::AppNode::AnyEvent)> onEvent;
         std::function<void(events::SessionEvent)> report;
-        /// Has a seed examined, whose finding comes back by examined().
+        /// Requests an endpoint check of a seed. The diagnosis is passed to handleDiagnosis().
         std::function<void(const std::string&)> diagnoseSeed;
-        /// Has each member ping this computer this often, of less than 0 no more; a ping that came
-        /// is told by pinged().
+        /// Asks each member to ping this host at the given interval; a negative interval stops
+        /// this. Received pings are passed to onReverseProbe().
         std::function<void(base::Duration)> requestReverseProbes;
-        /// The node had to start anew and got no sockets. It is gone: this object must be destroyed
-        /// before anything else is asked of it, which the hook itself may do.
+        /// Called when the node could not bind its sockets during a restart. The controller must be
+        /// destroyed before any further call, and the hook itself may destroy it.
         std::function<void(const base::LocalizedText&)> onLost;
-        /// Has the table at this address read now; "": everybody's.
+        /// Requests an immediate fetch of the member list at this address. An empty string polls
+        /// all members.
         std::function<void(const std::string&)> fetch;
-        /// Somebody answers under our name there, and nothing has been announced yet. Nothing will
-        /// be: this object is of no more use.
+        /// Called when another node responds under the local node's name before anything was
+        /// announced. The controller will not join and should be replaced.
         std::function<void(const base::Endpoint&)> onNameTaken;
-        /// Somebody of this name was ever seen in our cluster.
+        /// Returns true if a node with this name has ever been seen in the cluster.
         std::function<bool(const std::string&)> isKnown = {};
-        /// An earlier node of this computer's ended there under our name, and nobody heard its
-        /// goodbye.
+        /// Returns true if an earlier local node with the same name stopped at this address with an
+        /// unacknowledged leave.
         std::function<bool(const base::Endpoint&)> hasUnackedLeave = {};
         /// Queries `agent` for the member with the local node's name. The response is passed to
         /// handleLookup().
@@ -64,52 +66,55 @@ public:
     JoinController(net::Loop& loop, const SessionConfig& settings, Hooks hooks);
     ~JoinController();
 
-    /// Sockets. An error is one sentence.
+    /// Creates the local node and binds its sockets.
     base::Status bind();
-    /// Before start(): the cluster that was read until now is the one to join, also where its seeds
-    /// are dead. What is read later may be another one.
+    /// Adds the responding members of the polled cluster as join targets, so that this cluster is
+    /// joined even if its seeds are dead. Call this before start(), because later polls may reach a
+    /// different cluster.
     void addKnownPeers(const diagnosis::ClusterStatus& status);
-    /// `seeds` are asked until one answers.
+    /// Starts the local node and retries `seeds` until one responds.
     void start(std::vector<std::string> seeds);
-    /// A whole table was read: it tells what the cluster speaks, and who has our name.
+    /// Processes a complete member view to detect the application protocol and name conflicts.
     void handleView(const poller::MemberView& view);
     void handleDiagnosis(diagnosis::EndpointDiagnosis finding) {
         m_seedDiagnoser.handleDiagnosis(std::move(finding));
     }
     void handleLookup(const apps::SerfMemberAddress& member) { m_nameCheck.handleLookup(member); }
-    /// A member has pinged this computer.
+    /// Called when a member's ping has reached this host.
     void onReverseProbe();
-    /// After start(): the seeds may be of several clusters, and a person wants one of them.
+    /// Allows the join even if the seeds belong to different clusters. Call this after start().
     void allowMerge() { m_seedClusters = {}; }
     /// Overrides the reported refusal at the user's request, and contacts the seeds.
     void forceJoin();
-    /// This computer has slept, and the others have given us up.
+    /// Rejoins after a system suspend, during which peers have declared the local node dead.
     void onResume();
-    /// Through these alone; the outcome comes as an event with this id. A table is read there
-    /// first: where two have one name, an agent of Serf that nobody speaks for ends itself
-    /// (protocol.md 8.2, _serf_conflict), and two clusters become one only if that is what somebody
-    /// wants.
+    /// Joins through these seeds only and reports the result with `id`. It fetches their member
+    /// lists first, for two reasons. A name conflict can make a Serf agent shut itself down
+    /// (protocol.md 8.2, _serf_conflict), and two clusters must be merged only on request.
     void joinThrough(swim::CommandId id, std::vector<std::string> seeds, bool allowsMerge);
-    /// Members can be read and cannot ping us, so that we have not joined.
+    /// Returns true if the node has not joined because members can be polled but cannot ping this
+    /// host.
     bool isUnreachable() const { return m_inbound == InboundCheck::Unreachable; }
-    /// We have left, or are about to, and of those beyond this computer nobody has answered our
-    /// goodbye.
+    /// Returns true if the node has left or is leaving and no peer on another host has acknowledged
+    /// the leave.
     bool isLeaveUnacked() const {
         return m_left ? m_leaveUnacked : isLeaving() && !m_leaveAcked && !isOutside();
     }
     /// Returns the cluster's apps::userStateName(), "plain", or "" before the first poll.
     std::string_view stateName() const { return m_detectedApp; }
-    /// They list us and are pinged over streams alone: no datagram of theirs has come of late.
+    /// Returns true if peers list the local node but no UDP packet has arrived from them recently,
+    /// so probes succeed only over TCP.
     bool isInboundUdpBlocked() const { return m_inboundUdpBlocked; }
-    /// What a person has changed since the start holds for later nodes too.
+    /// Stores the user's current tags and metadata for restarts of the local node.
     void storeMetadata(const LiveSettings& settings);
-    /// About once a second, with what the watcher beside the node concludes.
+    /// Performs periodic work with the analyzer's latest status. Called about once per second.
     void tick(const diagnosis::ClusterStatus& status);
 
-    /// Its outcome comes as an event with this id; false when we are leaving or have left.
+    /// Starts a graceful leave and reports the result with `id`. Returns false if the node is
+    /// already leaving or has left.
     bool leave(swim::CommandId id, const diagnosis::ClusterStatus& status);
     bool hasLeft() const { return m_left; }
-    /// As JoinStateTracker.
+    /// See JoinStateTracker::isOutside().
     bool isOutside() const { return m_state.isOutside(); }
     bool isLeaving() const { return m_leaving.has_value(); }
 
@@ -118,14 +123,14 @@ public:
     const base::Endpoint& address() const { return m_address.address; }
     const base::Endpoint& bound() const { return m_bound; }
     events::PayloadLimitsByKind payloadLimits() const;
-    /// What may be wrong with our own set-up, each kind once.
+    /// Reports likely configuration problems of the local node, once per kind.
     void checkWarnings(const swim::Counters& counters);
 
 private:
-    /// Whether members can ping us. Unreachable: nobody is to take us in either, since agents of
-    /// Serf look for a day for whoever failed at an address, and take in whom they find there.
-    /// Barred: they take in only servers, so we do not ask. Ignored: a person has us join all the
-    /// same.
+    /// State of the inbound UDP check. While it is Unreachable the node also avoids incoming joins,
+    /// because Serf agents retry a failed address for 24 hours and add any node they find there.
+    /// Barred means that no join is attempted, for example because the cluster admits only servers.
+    /// Overridden means that the user forced the join.
     enum class InboundCheck : std::uint8_t {
         Unknown,
         Pending,
@@ -134,12 +139,12 @@ private:
         Barred,
         Overridden
     };
-    /// How far a move to another address has come.
+    /// Phase of a move to another address.
     enum class MovePhase : std::uint8_t { None, Reviving, Leaving };
-    /// After a join the others' tables are read again after this, then after twice as long, and so
-    /// on until one lists us.
+    /// Initial delay before peers are polled after a join. It doubles until a peer lists the local
+    /// node.
     static constexpr base::Duration kListingPollDelay = std::chrono::milliseconds(700);
-    /// For so long an answer to our goodbye is waited for.
+    /// Time to wait for a peer to acknowledge the leave.
     static constexpr base::Duration kLeaveAckTimeout = std::chrono::seconds(2);
     static constexpr swim::CommandId kMoveLeave = LocalNodeHost::kInternalIds + 2;
     static constexpr swim::CommandId kSwitchKey = LocalNodeHost::kInternalIds + 4;
@@ -147,7 +152,7 @@ private:
 
     base::Status makeHost(std::vector<base::Endpoint> listen);
     void reportStarted();
-    /// The same, and what is odd about our address.
+    /// Calls reportStarted() and reports any warning or note about the advertise address.
     void reportIdentity();
     void onNodeEvent(base::Instant now, apps::AppNode::AnyEvent event);
     void finishLeave(swim::CommandResult result);
@@ -156,50 +161,57 @@ private:
     void join();
     void joinIfReachable();
     void startInboundCheck();
-    /// Out of hiding, if that is where we are.
+    /// Records the result of the inbound check and joins. A node that had moved to an ephemeral
+    /// port is restarted on its configured port.
     void finishInboundCheck(InboundCheck result);
-    /// Whoever waits to join through a seed does so, unless its name is taken there.
+    /// Continues the pending join, or fails it if `owner` already uses the local node's name.
     void resumePendingJoin(const std::optional<base::Endpoint>& owner);
     void failPendingJoin(base::LocalizedText reason);
-    /// This table is of a cluster that knows nobody of ours.
+    /// Returns true if the view has no member in common with the local node's cluster.
     bool isForeignCluster(const poller::MemberView& view) const;
-    /// Seeds of two clusters are not joined before a person has heard what that does.
+    /// Returns true if the join must wait because the seeds may belong to different clusters and
+    /// the user has not confirmed a merge.
     bool wouldMerge();
     void compareSeeds(const poller::MemberView& view);
-    /// True when another node takes the place of this one.
+    /// Detects the cluster's application protocol from a view. Returns true if the local node is
+    /// restarted as a result.
     bool detectApp(const poller::MemberView& view);
-    /// A seed's name may have led to a family of addresses that we do not listen on, or announce
-    /// none of.
+    /// Switches to the IP family of `member`. A seed's host name may resolve to a family that the
+    /// node does not listen on or advertise.
     void matchAddressFamily(const base::IpAddress& member);
-    /// What the next node announces.
+    /// Returns the advertise address for the next start of the local node.
     AddressChoice selectAddress() const;
-    /// The address is ours and not the one that we announce.
+    /// Returns true if the address belongs to the local node but is not the advertised one.
     bool isAlternateLocalAddress(const base::Endpoint& address) const;
     void rememberPeers();
     bool isRespondingPeer(const diagnosis::MemberStatus& member) const;
     bool isColocated(const base::IpAddress& ip) const;
-    /// As our node sees it. Where there ever were others beyond this computer, whoever shares it
-    /// with us is no company: both would wait for ever when they are cut off together.
+    /// Returns the number of peers that the local node considers alive. Once there have been remote
+    /// peers, peers on this host are not counted. Otherwise nodes that are isolated together would
+    /// never rejoin.
     std::size_t livePeerCount() const;
     JoinInputs collectInputs(const diagnosis::ClusterStatus& status) const;
-    /// Whoever has just joined does not wait for the next round to hear that it is listed.
+    /// Polls early after a join to confirm that peers list the local node, instead of waiting for
+    /// the next round.
     void pollUntilListed();
     void handleAddressChange(bool hasLivePeers);
-    /// What follows the goodbye is another node.
+    /// Leaves the cluster and restarts the local node afterward.
     void leaveAndRejoin();
-    /// Under the address of an earlier node of ours, which leaves for it.
+    /// Restarts the node with the address of its stale entry, so that it can send a leave for that
+    /// entry.
     void reviveStaleEntry();
-    /// Once the others have heard that we live under the old address, they hear a goodbye.
+    /// Leaves once peers have seen the node alive at its old address.
     void leaveOnceRevived(bool hasLivePeers);
-    /// Whether somebody answers under our name where the others hold it to be.
+    /// Pings the other address under which peers list the local node's name, to check whether a
+    /// node responds there.
     void pingNameOwner();
-    /// Who hears nobody is cut off itself. Back again, it would tell the others that all of them
-    /// are dead: so it forgets them while nobody listens, and joins anew.
+    /// Restarts the node if it receives nothing from its peers. An isolated node marks all peers
+    /// dead and would gossip that on reconnecting, so it discards its member list and rejoins.
     void resetIfIsolated(const JoinInputs& inputs);
     void pingRespondingPeers(const diagnosis::ClusterStatus& status, const JoinInputs& inputs);
     bool isOnline() const;
-    /// Another node of the same name in place of this one: nobody may be in the middle of a call of
-    /// the old one.
+    /// Replaces the local node with a new one of the same name. The replacement is deferred so that
+    /// it never happens inside a call to the old node.
     void restartNode(std::vector<base::Endpoint> listen);
     void reportNotice(events::SessionNotice::Severity severity, base::LocalizedText text);
 
@@ -208,19 +220,20 @@ private:
     Hooks m_hooks;
     base::Endpoint m_bound;
     AddressChoice m_address;
-    /// Members hold our name for this address of ours, and will not hear of another one while our
-    /// node answers there. Good for as long as this computer has it.
+    /// Local address under which peers list the node. They reject any other address while the node
+    /// responds there, so it is advertised for as long as this host has it.
     std::optional<base::Endpoint> m_listedAddress;
-    /// Where an earlier node of ours ended unheard, until its goodbye is said.
+    /// Address of an earlier local node whose leave was not acknowledged. Cleared once the leave is
+    /// repeated.
     std::optional<base::Endpoint> m_staleEntry;
     SetupWarnings m_warnings{{}};
     std::unique_ptr<LocalNodeHost> m_host;
     std::vector<std::string> m_seeds;
-    /// Addresses of others who were alive when we last had company.
+    /// Addresses of the most recently seen live peers.
     std::vector<std::string> m_lastKnown;
-    /// Others beyond this computer have been alive.
+    /// True if a peer on another host has been alive.
     bool m_hadRemotePeers = false;
-    /// Waits for a table of theirs, and until when.
+    /// A join request that waits for a seed's member list until `deadline`.
     struct PendingJoin {
         swim::CommandId id;
         std::vector<std::string> seeds;
@@ -228,58 +241,62 @@ private:
         base::Instant deadline;
     };
     std::optional<PendingJoin> m_pendingJoin;
-    /// What the cluster was seen to speak; "" while "auto" waits for it.
+    /// Detected application protocol. Empty until the first poll.
     std::string m_detectedApp;
-    /// Until then a table may tell what to speak.
+    /// The join is delayed until this time, so that a poll can detect the application protocol.
     base::Instant m_earliestJoin{};
-    /// Another key is in use, which the watcher has from the next look on.
+    /// Set after a key switch. The poller has the new key at the next tick and must then poll
+    /// again.
     bool m_needsPoll = false;
-    /// Until then whoever is listed under our name may answer; nothing while nobody was.
+    /// Time until which a listed node with the same name may respond before the join proceeds.
+    /// Empty if there is no such node.
     std::optional<base::Instant> m_nameWaitDeadline;
-    /// The seeds have been asked to let us in.
+    /// True once the node has started to join through the seeds.
     bool m_announced = false;
     NameCheck m_nameCheck;
     SeedDiagnoser m_seedDiagnoser;
     SeedClusterCheck m_seedClusters;
-    /// We do not join because they are of several clusters.
+    /// True if the join is blocked because the seeds belong to different clusters.
     bool m_mergeBlocked = false;
-    /// Why no seed lets us in: the node's words for it, and what a person was told last.
+    /// Reason why no seed could be joined, and the last notice reported about it.
     struct SeedFailure {
         base::LocalizedText reason;
         base::LocalizedText lastNotice;
     };
     SeedFailure m_seedFailure;
-    /// As JoinInputs: of the last examination, or of the first table.
+    /// See JoinInputs::refusal. Derived from the last seed diagnosis or the first member view.
     std::optional<base::Phrase> m_refusal;
     JoinStateTracker m_state;
-    /// When the others' tables are read again for us, and how long after the time before.
+    /// Time of the next poll that checks whether peers list the local node, and the current
+    /// backoff.
     base::Instant m_nextListingPoll{};
     base::Duration m_listingPollDelay{};
     InboundCheck m_inbound = InboundCheck::Unknown;
     base::Instant m_inboundDeadline{};
-    /// Where the others hold our name to be, and whether it answers there.
+    /// Other address under which peers list the local node's name, and whether a node responds
+    /// there.
     std::optional<base::Endpoint> m_nameOwner;
     bool m_nameTaken = false;
-    /// As JoinInputs.
+    /// See JoinInputs::unrefutable.
     bool m_unrefutable = false;
-    /// What the others have said to our node by datagram, and when they last did; and when the
-    /// watcher beside it last read somebody's table.
+    /// Number of UDP messages received from peers, the time of the last one, and the time of the
+    /// last successful poll of a peer.
     std::uint64_t m_receivedCount = 0;
     base::Instant m_lastReceived{};
     base::Instant m_lastPolled{};
     bool m_inboundUdpBlocked = false;
-    /// When we last had tables read because our node heard nobody.
+    /// Time of the last poll requested because the local node received nothing.
     base::Instant m_lastSilencePoll{};
     MovePhase m_move = MovePhase::None;
     std::optional<base::Instant> m_moveStart;
     std::optional<swim::CommandId> m_leaving;
     bool m_left = false;
-    /// Somebody has exchanged tables with the present node since it left.
+    /// True if a peer has completed a push/pull with the current node since it left.
     bool m_leaveAcked = false;
-    /// All is sent, and nobody has answered yet.
+    /// Result of the leave, withheld until a peer acknowledges it or kLeaveAckTimeout expires.
     std::optional<swim::CommandResult> m_leaveResult;
     bool m_leaveUnacked = false;
-    /// Expires with this object, for what is still planned then.
+    /// Lifetime guard for timers that fire after the controller is destroyed.
     std::shared_ptr<JoinController*> m_alive = std::make_shared<JoinController*>(this);
 };
 

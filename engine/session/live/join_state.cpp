@@ -31,12 +31,12 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now, const JoinI
     if (inputs.leaving) {
         return Kind::Leaving;
     }
-    // Whom our node still holds alive it cannot ask.
+    // Without a network, peers that are still marked alive cannot be reached.
     if (!inputs.online) {
         return Kind::Offline;
     }
     if (inputs.livePeers == 0 && (inputs.inboundBlocked || inputs.refusal)) {
-        // Whoever is listed is in, though our own node may not take them for members.
+        // A node that peers list has joined, even if it rejects those peers itself.
         return !inputs.inboundBlocked && inputs.listedBy > 0 ? Kind::Joined : Kind::Refused;
     }
     if (inputs.livePeers == 0) {
@@ -46,7 +46,7 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now, const JoinI
                : inputs.observers > 0            ? Kind::Joining
                                                  : Kind::Connecting;
     }
-    // Whoever is suspected is a member still.
+    // A suspected node is still a member.
     if (inputs.listedBy > 0 || (m_wasListed && inputs.suspectedBy > 0 && !inputs.unrefutable &&
                                 inputs.markedDeadBy == 0)) {
         m_wasListed = true;
@@ -57,7 +57,7 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now, const JoinI
         return Kind::Refused;
     }
     if (inputs.observers == 0) {
-        // Whose tables cannot be read may list us all the same.
+        // Peers that cannot be polled may still list the local node.
         return m_wasListed ? Kind::Joined : Kind::Joining;
     }
     m_unlistedSince = m_unlistedSince.value_or(now);

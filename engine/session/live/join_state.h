@@ -8,58 +8,60 @@
 
 namespace swimscope::session {
 
-/// What is known at one moment about our node's place in the cluster.
+/// Snapshot of the inputs that determine the local node's connection state.
 struct JoinInputs {
-    /// This computer has an address that others can dial, or our node is at home on loopback.
+    /// True if this host has a reachable address, or the local node runs on loopback.
     bool online = true;
     bool leaving = false;
     bool left = false;
-    /// Nobody has answered our goodbye.
+    /// True if no peer acknowledged the leave.
     bool leaveUnacked = false;
-    /// There is somebody to ask: seeds, or members known from before.
+    /// True if there are seeds or previously known members to contact.
     bool hasSeeds = false;
-    /// Others whom our own node holds alive.
+    /// Number of peers that the local node considers alive.
     std::size_t livePeers = 0;
-    /// Only members on this computer are, and there were others.
+    /// True if all live peers run on this host, although there were remote peers before.
     bool onlyColocatedPeers = false;
-    /// Members whose tables were read lately, and those of them that list us as alive.
+    /// Number of recently polled members, and how many of them list the local node as alive.
     std::uint32_t observers = 0;
     std::uint32_t listedBy = 0;
-    /// Those that suspect us, and the highest incarnation at which one of them does.
+    /// Number of observers that suspect the local node, and the highest suspected incarnation.
     std::uint32_t suspectedBy = 0;
     std::uint32_t suspectedIncarnation = 0;
-    /// Those that hold us dead.
+    /// Number of observers that mark the local node dead.
     std::uint32_t markedDeadBy = 0;
-    /// We were accused at the highest incarnation there is, which nobody can refute.
+    /// True if the local node was suspected at the maximum incarnation, which cannot be refuted.
     bool unrefutable = false;
-    /// Members answer us, and are being asked to ping us; or were, in vain.
+    /// Whether the inbound UDP check is in progress, and whether it has failed.
     bool checkingInbound = false;
     bool inboundBlocked = false;
-    /// Why the seeds do not take us in as we are configured, and what to do.
+    /// Reason why the local node cannot join with its current configuration, with advice.
     std::optional<base::Phrase> refusal;
-    /// Others hold our name for another address. `taken`: it answers there under our name, so they
-    /// have no reason to forget it.
+    /// Other address under which peers list the local node's name. `nameTaken` is true if a node
+    /// with that name responds there, so the entry will not be reaped.
     std::optional<base::Endpoint> conflictAddress;
     bool nameTaken = false;
     std::string name;
-    /// What the others run, "Consul"; "" when that is not known, or when one of them lists us.
+    /// Product that the peers run, such as "Consul". Empty if unknown or if a peer lists the local
+    /// node.
     std::string product;
-    /// How peers reach us, for whoever may come.
+    /// The local node's advertise address, displayed so that other nodes can join.
     std::string address;
 };
 
-/// Joining is a state and no event: follows where our node stands, and since when. Pure.
+/// Derives the local node's connection state and its start time from JoinInputs. Performs no I/O.
 class JoinStateTracker {
 public:
-    /// Others that do not list us for so long refuse us.
+    /// The join counts as refused if no peer lists the local node for this long.
     static constexpr base::Duration kRefusalTimeout = std::chrono::seconds(15);
-    /// The name of a dead member is forgotten sooner, so whoever holds ours for longer lives.
+    /// A dead member is reaped sooner than this, so a name that stays listed for longer belongs to
+    /// a live node.
     static constexpr base::Duration kNameConflictTimeout = std::chrono::seconds(120);
 
-    /// The state when it is another one than before, or when its words have changed.
+    /// Returns the new state if it or its text has changed, and nullopt otherwise.
     std::optional<events::ConnectionState> update(base::Instant now, const JoinInputs& inputs);
     const events::ConnectionState& state() const { return m_state; }
-    /// Nobody has taken us in, or had not when we left.
+    /// Returns true if the local node has not been admitted, or had not been when it left.
     bool isOutside() const { return m_isOutside; }
 
 private:
@@ -70,9 +72,9 @@ private:
     events::ConnectionState m_state;
     bool m_initialized = false;
     bool m_isOutside = true;
-    /// Somebody has listed us in this life.
+    /// True if a peer has listed the local node at some point.
     bool m_wasListed = false;
-    /// Since when others are alive for us and nobody lists us.
+    /// Time since which the local node has live peers but none of them lists it.
     std::optional<base::Instant> m_unlistedSince;
 };
 

@@ -17,7 +17,7 @@ LiveAnalyzer::LiveAnalyzer(net::Loop& loop, const std::string& file, EventHandle
 void LiveAnalyzer::start() {
     m_analyzer.syncWallClock(m_loop.now(), std::chrono::system_clock::now());
     restore();
-    // The watcher asks at once whom an earlier start knew.
+    // Evaluate now, because the first poll round uses the restored members.
     evaluate();
 }
 
@@ -80,7 +80,8 @@ void LiveAnalyzer::tick() {
     if (!m_status->headline.healthy) {
         scheduleEvaluation();
     } else if (m_loop.now() >= m_status->at + kHealthyInterval) {
-        // Where all is well, only that somebody does not answer for long can follow from silence.
+        // In a healthy cluster only a long response timeout can change the status, so evaluate less
+        // often.
         evaluate();
     }
     if (m_loop.now() - m_lastSave >= kSaveInterval) {

@@ -17,20 +17,20 @@
 
 namespace swimscope::session {
 
-/// The record of a live cluster on the engine thread. News that come together are judged together;
-/// what follows is told; and a file keeps who was known from one start to the next.
+/// Drives the Analyzer of a live cluster on the engine thread. It batches events into evaluations,
+/// reports the results and persists the known members in the state file.
 class LiveAnalyzer {
 public:
     using EventHandler = std::function<void(events::SessionEvent)>;
 
-    /// As LiveSettings::stateFile.
+    /// `file` is the path of the state file; see LiveSettings::stateFile.
     LiveAnalyzer(net::Loop& loop, const std::string& file, EventHandler onEvent);
 
     void start();
-    /// From the start on, as ClusterMonitor::tick: silence is no event, so what follows from it is
-    /// looked for in a rhythm.
+    /// Re-evaluates periodically, because a missing response produces no event. Called from
+    /// ClusterMonitor::tick().
     void tick();
-    /// `Event` is a watcher's or a node's.
+    /// Passes an event from the poller or the local node to the analyzer.
     template <typename Event>
     void handle(base::Instant now, const Event& event) {
         if (m_analyzer.handle(syncClocks(now), event)) {
@@ -38,33 +38,34 @@ public:
             scheduleEvaluation();
         }
     }
-    /// As Analyzer.
+    /// These methods forward to the Analyzer.
     void setLocalNode(std::string name) { m_analyzer.setLocalName(std::move(name)); }
     void removeLocalNode(std::string_view address) { m_analyzer.handleLocalLeave(address); }
     void setUdpReachable(bool reachable) { m_analyzer.setInboundUdpReachable(reachable); }
     void setLocalAddresses(const std::vector<base::IpAddress>& addresses) {
         m_analyzer.addLocalAddresses(addresses);
     }
-    /// After start().
+    /// Passes the stored unacknowledged leaves to the analyzer. Call this after start().
     void setUnackedLeaves(std::vector<diagnosis::UnconfirmedLeave> nodes) {
         m_analyzer.setUnconfirmedLeaves(std::move(nodes));
     }
     /// See Analyzer::acknowledge(). Reports the new status at once.
     bool acknowledge(const std::string& member, bool acknowledged);
-    /// Tells now what follows from everything that was heard.
+    /// Evaluates all events received so far and reports the results immediately.
     void evaluate();
-    /// The same, when anything was heard since.
+    /// Calls evaluate() if an event has arrived since the last evaluation.
     void evaluateIfChanged() { m_changed ? evaluate() : void(); }
-    /// Of the last judgement; never nothing.
+    /// Returns the status from the last evaluation. It is empty before the first one.
     const diagnosis::ClusterStatus& status() const { return *m_status; }
-    /// The same for whoever reads it across a call that may judge anew.
+    /// Returns the status as a shared pointer, which stays valid across calls that may re-evaluate.
     diagnosis::ClusterStatusRef sharedStatus() const { return m_status; }
-    /// Nothing is asked any more: what is known now is the last word, and stands in the file.
+    /// Runs a final evaluation, writes the state file and stops evaluating.
     void close();
 
 private:
     void scheduleEvaluation();
-    /// Before anything is heard or judged; gives the instant at which that is.
+    /// Checks for suspend and wall clock jumps, and returns the analyzer's current time. Called
+    /// before each event and evaluation.
     base::Instant syncClocks(base::Instant now);
     void restore();
     void save();
@@ -75,19 +76,19 @@ private:
     diagnosis::Analyzer m_analyzer;
     diagnosis::ClusterStatusRef m_status;
     ClockJumpDetector m_clocks;
-    /// The record's time never goes back, though events are handed on a little late.
+    /// The analyzer's time. It never decreases, although events can arrive slightly late.
     base::Instant m_now{};
     base::Instant m_lastSave{};
-    /// By the last judgement.
+    /// CPU time used by the last evaluation.
     base::Duration m_evaluationTime{};
-    /// Until news are judged: longer while they go on coming and nothing follows from them.
+    /// Delay before the next evaluation. It grows while new events cause no changes.
     base::Duration m_delay = kEvaluateDelay;
     bool m_changed = false;
     bool m_scheduled = false;
     bool m_closed = false;
-    /// A file that can not be written is told about once.
+    /// Ensures that a write error is reported only once.
     bool m_writeFailed = false;
-    /// Expires with the record, for what is still planned then.
+    /// Lifetime guard for timers that fire after this object is destroyed.
     std::shared_ptr<LiveAnalyzer*> m_alive = std::make_shared<LiveAnalyzer*>(this);
 };
 

@@ -16,7 +16,7 @@ using events::AccessMode;
 
 namespace {
 
-/// Where somebody answers under this name; a node of ours that was there before is nobody.
+/// Returns the address of a responding node with this name. Earlier Swimscope nodes do not count.
 std::optional<base::Endpoint> findNameOwner(const std::string& name,
                                             const diagnosis::ClusterStatus& status) {
     const diagnosis::MemberStatus* member = status.find(name);
@@ -26,7 +26,8 @@ std::optional<base::Endpoint> findNameOwner(const std::string& name,
     return answers ? std::optional(member->address()) : std::nullopt;
 }
 
-/// An exchange of tables is none: it tells each change that it brings.
+/// Returns true if the event reports a membership change. A push/pull does not count, because its
+/// changes are reported separately.
 bool isMembershipEvent(const swim::Event& event) {
     return !std::holds_alternative<swim::ProbeAnswered>(event) &&
            !std::holds_alternative<swim::ProbeFailed>(event) &&
@@ -38,7 +39,7 @@ bool isMembershipEvent(const swim::Event& event) {
            !std::holds_alternative<swim::CommandResult>(event);
 }
 
-/// What a member does day and night when all is well.
+/// Returns true for events that a healthy node produces continuously.
 bool isRoutine(const swim::Event* event) {
     const auto* probe = std::get_if<swim::ProbeAnswered>(event);
     return (probe != nullptr && probe->kind == swim::ProbeKind::Direct) ||
@@ -56,7 +57,7 @@ LiveEngine::LiveEngine(net::Loop& loop, SessionConfig settings, Sink sink)
 
 LiveEngine::~LiveEngine() {
     if (m_controller && m_afterLeave) {
-        // There was no time to wait until somebody answers our goodbye.
+        // The shutdown timed out before a peer acknowledged the leave.
         (void)saveUnackedLeave();
     }
 }
@@ -177,21 +178,21 @@ void LiveEngine::attachToMonitor() {
 }
 
 poller::MemberViewRef LiveEngine::readLocalView(base::Instant now, const base::Endpoint& target) {
-    // Before it is started it does not even know itself.
+    // Before the node has started, its member list does not even contain the node itself.
     const bool runs =
         m_controller && std::as_const(*m_controller).host().appNode().node().liveCount() > 0;
     return runs ? m_localView.makeView(now, m_controller->host().appNode(), target) : nullptr;
 }
 
-/// Whom the others do not take in is nobody's member: then our node's table is no observer's, and
-/// the cluster is shown as to somebody who only reads.
+/// Forwards a JoinController event. While the cluster refuses the local node, its member list is
+/// excluded and the cluster is displayed as in Observe mode.
 void LiveEngine::onControllerEvent(events::SessionEvent event) {
     if (std::holds_alternative<events::SessionStarted>(event) && isAdmitted()) {
         m_monitor->onLocalNodeMoved(m_settings.settings.name, m_controller->bound(),
                                     m_controller->address());
     }
     report(std::move(event));
-    // It may have been told in the middle of a look at the record.
+    // Defer this, because the event may have been emitted while the analyzer's status is in use.
     schedule({}, [](LiveEngine& self) {
         if (self.m_controller && self.isAdmitted() != self.m_monitor->hasLocalNode()) {
             self.isAdmitted() ? self.attachToMonitor()
@@ -261,10 +262,10 @@ void LiveEngine::setMode(swim::CommandId id, AccessMode mode) {
 base::Status LiveEngine::enterJoinMode(const std::optional<base::Endpoint>& owner) {
     const AccessMode before = std::exchange(m_settings.settings.mode, AccessMode::Join);
     if (m_pendingLeave) {
-        // The others look for our node there.
+        // Reuse the port at which peers still expect the local node.
         m_settings.listen.front().port = m_pendingLeave->address.port;
     } else if (before != AccessMode::Join && m_settings.bind.port != 0) {
-        // The watcher has the port that was given.
+        // The poller already uses the configured port.
         m_settings.listen.front().port = 0;
     }
     base::Status status = owner ? pickFreeName(*owner) : base::Status();
@@ -280,12 +281,13 @@ base::Status LiveEngine::enterJoinMode(const std::optional<base::Endpoint>& owne
     m_monitor->setMode(AccessMode::Join);
     startLocalNode();
     if (m_settings.settings.seeds.size() > 1) {
-        // A new one may lead into another cluster than the one that we have read.
+        // A newly added seed may belong to a different cluster than the one polled so far.
         for (const std::string& seed : m_settings.settings.seeds) {
             m_monitor->submitInternal(poller::FetchMembers{seed});
         }
     }
-    // Whatever tables say of an earlier node of ours, this one runs.
+    // Publish the new node's view now, because peers may still list an earlier local node as dead
+    // or left.
     m_localView.publish(m_loop.now(), m_controller->host().appNode(), *m_monitor);
     return status;
 }
@@ -328,7 +330,7 @@ bool LiveEngine::replaceLocalNode(const std::optional<base::Endpoint>& owner) {
     return false;
 }
 
-/// The watcher is in the middle of telling it.
+/// Defers the replacement, because this runs inside a callback of the poller.
 void LiveEngine::onNameTaken(const base::Endpoint& owner) {
     schedule({}, [owner](LiveEngine& self) {
         if (self.m_controller && !self.m_controller->isLeaving() && !self.m_controller->hasLeft()) {
@@ -361,14 +363,14 @@ void LiveEngine::renameAfterConflict(const base::Endpoint& claimant) {
     }
 }
 
-/// Whoever had our name was an earlier start of this program, which was still leaving. The name of
-/// anybody else is not taken over.
+/// Joins once the name's owner has left, if the owner was an earlier Swimscope instance. The name
+/// of any other node is never taken over.
 void LiveEngine::joinIfNameFree() {
     const auto* owner =
         m_waitsForName ? m_monitor->analyzer().status().find(m_settings.settings.name) : nullptr;
     if (owner != nullptr && owner->isSwimscope() && owner->verdict() == diagnosis::Verdict::Left) {
         m_waitsForName = false;
-        // A failure is told.
+        // enterJoinMode() reports a failure itself.
         (void)enterJoinMode(std::nullopt);
     }
 }
@@ -402,12 +404,13 @@ void LiveEngine::retryUnackedLeave() {
     if (enterJoinMode(std::nullopt)) {
         m_modeAfterRetry = mode;
     } else {
-        // That is told, and once is enough.
+        // The failure has been reported. Do not retry.
         m_pendingLeave.reset();
     }
 }
 
-/// The node has left: what it knew stays in the record, and the watcher goes on.
+/// Switches to the pending mode after the local node has left. The analyzer keeps its state and
+/// polling continues.
 void LiveEngine::finishModeChange() {
     m_controller.reset();
     const AccessMode chosen = *std::exchange(m_pendingMode, std::nullopt);
@@ -416,7 +419,8 @@ void LiveEngine::finishModeChange() {
     m_monitor->setMode(m_settings.settings.mode);
     reportObserving();
     if (chosen == AccessMode::Join) {
-        // Somebody thought better of it while we left; a failure is told.
+        // The user selected Join mode again during the leave. enterJoinMode() reports a failure
+        // itself.
         (void)enterJoinMode(
             findNameOwner(m_settings.settings.name, m_monitor->analyzer().status()));
     }
@@ -448,7 +452,8 @@ base::Status LiveEngine::saveUnackedLeave() {
     return m_unackedLeaves.add(std::move(entry));
 }
 
-/// What was read before a goodbye tells nothing of it.
+/// Removes stored leaves that are resolved. Member lists polled before a pending leave are not
+/// evidence about it.
 void LiveEngine::pruneAckedLeaves() {
     const bool viewsAreCurrent =
         !m_controller || m_connection.kind == events::ConnectionState::Kind::Joined;
@@ -465,7 +470,7 @@ void LiveEngine::finish(std::function<void()> done) {
     }
     m_pendingMode.reset();
     m_afterLeave = [this, done = std::move(done)] {
-        // Nobody is there any more to hear of a failure.
+        // The session is ending, so a failure cannot be reported.
         (void)saveUnackedLeave();
         done();
     };
@@ -495,7 +500,7 @@ void LiveEngine::beginLeave(swim::CommandId id) {
     if (!m_pendingMode) {
         m_monitor->close();
     }
-    // Whoever joins again in this session has the keys of now.
+    // Save the current keys for a later join in this session.
     m_settings.settings.keys =
         std::as_const(*m_controller).host().appNode().node().security().keyring.keys();
     m_controller->leave(id, m_monitor->analyzer().status());
@@ -529,8 +534,8 @@ events::MemberListing LiveEngine::memberListing() const {
     return listing;
 }
 
-/// While we are a member, what the others' tables hold comes as verdicts, so that nobody takes them
-/// for our node's own.
+/// Handles an event from the monitor. In Join mode, polled member lists are reported only as
+/// verdicts, so that they are not mistaken for the local node's list.
 void LiveEngine::onMonitorEvent(events::SessionEvent event) {
     const auto* examined = std::get_if<events::EndpointDiagnosed>(&event);
     if (m_controller && examined != nullptr && examined->id >= ClusterMonitor::kInternalIds) {
@@ -554,9 +559,9 @@ void LiveEngine::onMonitorEvent(events::SessionEvent event) {
     }
     const auto* reverseProbe =
         pollerEvent == nullptr ? nullptr : std::get_if<poller::ReverseProbeReceived>(pollerEvent);
-    // That our own node reaches us tells nothing of the others.
+    // A ping from the local node does not show that peers can reach this host.
     if (m_controller && reverseProbe != nullptr && reverseProbe->node != m_settings.settings.name) {
-        // The node is in the middle of nothing, the watcher is.
+        // Defer this, because it runs inside a callback of the poller.
         schedule({}, [](LiveEngine& self) {
             if (self.m_controller) {
                 self.m_controller->onReverseProbe();
@@ -611,11 +616,11 @@ void LiveEngine::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent event) {
         }
         return;
     }
-    // What a message means is the dialect's to say; its bare bytes would say it twice. Nor is it
-    // news that the watcher beside us reads our table.
+    // Skip raw user messages, which the application protocol reports in decoded form, and
+    // push/pulls with the session's own poller.
     const auto* exchange = std::get_if<swim::PushPullDone>(&swimEvent);
     const bool isOwnPoll = exchange != nullptr && m_monitor->hasDialedFrom(exchange->peer);
-    // Somebody else with our name is told as a finding.
+    // A name conflict is reported as a finding instead.
     const auto* answered = std::get_if<swim::ProbeAnswered>(&swimEvent);
     const bool isNameConflict = answered != nullptr && answered->node == m_settings.settings.name;
     if (!isOwnPoll && !isNameConflict &&
@@ -632,7 +637,7 @@ void LiveEngine::onLeft(const swim::CommandResult& result) {
                                              : base::phrase("Left the cluster.");
         report(events::SessionEnded{result.ok ? done : result.text});
     }
-    // The node is in the middle of telling us.
+    // Defer this, because it runs inside a callback of the local node.
     schedule({},
              [](LiveEngine& self) { self.continueWhenDrained(self.m_loop.now() + kExitDrain); });
 }
@@ -700,7 +705,7 @@ bool LiveEngine::isIdle() const {
 }
 
 void LiveEngine::tick() {
-    // While this computer slept the others have given us up.
+    // Peers have declared the local node dead while this host was suspended.
     if (m_clocks.detectSuspend(readClocks(m_loop.now())) && m_controller) {
         m_monitor->wake();
         m_controller->onResume();

@@ -20,10 +20,10 @@
 
 namespace swimscope::session {
 
-/// The part of a live session that lives on the engine thread: a watcher always, and our node
-/// beside it while the contact level is Join. The level changes while the session runs, and nothing
-/// that was learnt is lost. Everything goes to `sink` as reports. It is one class because the
-/// watcher and the node beside it come and go while commands arrive.
+/// Runs a live session on the engine thread. It always has a poller and adds the local node in Join
+/// mode. The mode can change at run time without losing collected state. All output goes to `sink`
+/// as events. Kept as one class because mode changes create and destroy the local node while
+/// commands keep arriving.
 class LiveEngine {
 public:
     using Sink = std::function<void(events::EventRecord)>;
@@ -31,17 +31,18 @@ public:
     LiveEngine(net::Loop& loop, SessionConfig settings, Sink sink);
     ~LiveEngine();
 
-    /// Sockets; before the engine thread runs. An error is one sentence.
+    /// Binds all sockets. Call this before the engine thread starts.
     base::Status bind();
     void start();
     void execute(swim::CommandId id, SessionCommand command);
-    /// Leaves unless that is done or there is nothing to leave, waits briefly for open streams,
-    /// calls `done` once.
+    /// Leaves the cluster if necessary, waits briefly for open TCP connections and then calls
+    /// `done` once.
     void finish(std::function<void()> done);
-    /// Our node's table, and the gone whom it has forgotten; without a node everybody who is known,
-    /// by verdict.
+    /// Returns the local node's member list plus the non-alive members that it has reaped. Without
+    /// a local node, returns all known members with their verdicts.
     events::MemberListing memberListing() const;
-    /// Reports that the mailbox has dropped, for the traffic report.
+    /// Sets the callback that returns the number of events dropped by the event queue, for the
+    /// metrics.
     void countDropped(std::function<std::uint64_t()> dropped) { m_dropped = std::move(dropped); }
 
 private:
@@ -52,12 +53,12 @@ private:
     base::Status createDemo();
     void startLocalNode();
     void warnAboutTags();
-    /// The watcher takes our node for one more observer.
+    /// Registers the local node with the monitor as an additional observer.
     void attachToMonitor();
-    /// As ClusterMonitor::LocalViewProvider.
+    /// Implements ClusterMonitor::LocalViewProvider.
     poller::MemberViewRef readLocalView(base::Instant now, const base::Endpoint& target);
     void onControllerEvent(events::SessionEvent event);
-    /// Our node runs, and nobody has refused it.
+    /// Returns true if the local node is running and has not been refused.
     bool isAdmitted() const;
     void setMode(swim::CommandId id, events::AccessMode mode);
     void addSeeds(const std::vector<std::string>& seeds);
@@ -72,16 +73,16 @@ private:
     /// Replaces the local node without a leave. Falls back to observing if that fails.
     bool replaceLocalNode(const std::optional<base::Endpoint>& owner);
     void joinIfNameFree();
-    /// Left to go on reading, and nobody heard it: once the others can be read again and still miss
-    /// our node, it joins for a moment and leaves anew.
+    /// Repeats an unacknowledged leave after a switch to Observe mode. Once peers are reachable
+    /// again and still list the local node as not left, it joins briefly and leaves again.
     void retryUnackedLeave();
-    /// Our node has left, and the next start has to know it when nobody heard that.
+    /// Stores the local node's leave for the next start if no peer acknowledged it.
     base::Status saveUnackedLeave();
     void pruneAckedLeaves();
-    /// Somebody has our name: another one, or an error where a person chose this.
+    /// Resolves a name conflict by picking a free default name. Fails if the user chose the name.
     base::Status pickFreeName(const base::Endpoint& owner);
-    /// Beside a watcher that knows the cluster; `holder` is who has our name there. An error says
-    /// why not.
+    /// Creates and starts the local node while the poller is running. `owner` is the address of a
+    /// node that already uses the name.
     base::Status enterJoinMode(const std::optional<base::Endpoint>& owner);
     void onMonitorEvent(events::SessionEvent event);
     void onNodeEvent(base::Instant now, apps::AppNode::AnyEvent event);
@@ -91,33 +92,35 @@ private:
     void reportObserving();
     void report(events::SessionEvent event);
     void batchJoins(std::vector<swim::Member> members);
-    /// Before anything else is told.
+    /// Reports the batched joins. Called before any other event is reported, to preserve the order.
     void flushJoins();
     void flushDeferred();
     events::EventRecord makeRecord(events::SessionEvent event) const;
     void reply(swim::CommandId id, bool ok, base::LocalizedText text);
     events::NodeMetrics collectMetrics() const;
-    /// Nothing but routine has happened for a while: see LiveSettings::idleBackoff.
+    /// Returns true if only routine events have occurred recently; see LiveSettings::idleBackoff.
     bool isIdle() const;
     void tick();
     void refresh();
-    /// What waits for our leave goes on once our last words have left the sockets.
+    /// Runs the post-leave callback once the sockets have been flushed or the deadline has passed.
     void continueWhenDrained(base::Instant deadline);
     void schedule(base::Duration delay, std::function<void(LiveEngine&)> work);
 
     net::Loop& m_loop;
     SessionConfig m_settings;
-    /// We only read because our name was taken, and join when it is free.
+    /// True if the session fell back to observing because the name was taken. It joins once the
+    /// name is free.
     bool m_waitsForName = false;
-    /// The others hold a node of ours failed that is not here any more.
+    /// An unacknowledged leave. Peers consider the former local node failed.
     struct PendingLeave {
         base::Endpoint address;
-        /// Somebody's table has been read since.
+        /// True if a member on another host has been polled since the leave.
         bool peersReachable = false;
     };
     std::optional<PendingLeave> m_pendingLeave;
     UnackedLeaveStore m_unackedLeaves;
-    /// We are a member only to say goodbye, and go back to this level then.
+    /// Set while the local node has joined only to repeat its leave. The session then returns to
+    /// this mode.
     std::optional<events::AccessMode> m_modeAfterRetry;
     Sink m_sink;
     std::function<std::uint64_t()> m_dropped = [] { return std::uint64_t{0}; };
@@ -126,24 +129,24 @@ private:
     std::unique_ptr<JoinController> m_controller;
     LocalMemberView m_localView;
     OneTimeState m_once;
-    /// Members that our node has just heard of: an exchange of tables brings thousands.
+    /// Joins waiting to be reported as a batch. One push/pull can add thousands of members.
     std::vector<swim::Member> m_pendingJoins;
-    /// What was held back during a rest.
+    /// Routine events deferred while the session is idle.
     std::vector<events::EventRecord> m_deferred;
-    /// The last command, or the last thing that our node told beside routine; the last look.
+    /// Time of the last command or non-routine node event, and time of the last refresh().
     base::Instant m_lastActivity{};
     base::Instant m_lastRefresh{};
-    /// To which level we go when our node has left, Join again included: the last one that was
-    /// chosen. Nothing when the session ends then.
+    /// Mode to enter after the local node has left, which can be Join again. The latest request
+    /// wins. Empty if the session ends instead.
     std::optional<events::AccessMode> m_pendingMode;
-    /// What waits for that, whoever asked us to leave.
+    /// Callback to run after the leave has completed.
     std::function<void()> m_afterLeave;
     bool m_ended = false;
     events::NodeMetrics m_lastMetrics;
-    /// As it was told last.
+    /// Last reported connection state.
     events::ConnectionState m_connection;
     ClockJumpDetector m_clocks;
-    /// Expires with the engine, for what is still planned then.
+    /// Lifetime guard for timers that fire after the engine is destroyed.
     std::shared_ptr<LiveEngine*> m_self = std::make_shared<LiveEngine*>(this);
 };
 

@@ -32,8 +32,8 @@ struct SortedRow {
     swim::Slot row = 0;
 };
 
-/// For names that agree in their first `from` bytes. Names lie far apart in memory, so seven bytes
-/// of each are fetched at a time, and are compared as a number that ends with how many there were.
+/// Sorts rows whose names share their first `from` bytes. To limit cache misses, it packs seven
+/// bytes of each name and their count into an integer key.
 void sortByName(const swim::MemberTable& table, std::span<SortedRow> rows, std::size_t from) {
     constexpr std::size_t kBytes = 7;
     for (SortedRow& item : rows) {
@@ -50,7 +50,7 @@ void sortByName(const swim::MemberTable& table, std::span<SortedRow> rows, std::
     for (auto first = rows.begin(); first != rows.end();) {
         const auto end = std::find_if(
             first, rows.end(), [&](const SortedRow& item) { return item.key != first->key; });
-        // No two have one name, so equal keys are whole ones.
+        // Names are unique, so rows with equal keys must differ in later bytes.
         if (end - first > 1) {
             sortByName(table, {first, end}, from + kBytes);
         }
@@ -69,13 +69,14 @@ void LocalMemberView::publish(base::Instant now, apps::AppNode& appNode, Cluster
         monitor.analyzer().handle(
             now, poller::PollerEvent(poller::FetchSucceeded{makeView(now, appNode, at)}));
         if (m_rows.size() > kSmallCluster) {
-            // It has had its pause, and until it is judged the last status holds a second table.
+            // Evaluate now. The update was already delayed, and the previous status keeps a second
+            // copy of the list in memory.
             monitor.analyzer().evaluateIfChanged();
         }
     }
 }
 
-/// Told again in the rhythm of the rounds, since only the present counts.
+/// An unchanged list is republished at the poll interval, because only recent views count.
 bool LocalMemberView::isDue(base::Instant now, const swim::MemberTable& table) const {
     const base::Duration delay =
         std::min(kLocalViewDelayPerRow * std::ssize(table.order()), kLocalViewInterval);
@@ -93,7 +94,7 @@ poller::MemberViewRef LocalMemberView::makeView(base::Instant now, apps::AppNode
     view->observer = std::as_const(appNode).node().options().name;
     view->address = target;
     view->requestedAt = view->receivedAt = now;
-    // As the others read it: sealed with our first key.
+    // Report the encryption that peers would see when fetching the list.
     const wire::Security& security = std::as_const(appNode).node().security();
     view->encrypted = security.encryptionEnabled() && security.verifyOutgoing;
     view->userState = appNode.protocol().localState(/*join=*/false);
@@ -109,7 +110,7 @@ poller::MemberViewRef LocalMemberView::makeView(base::Instant now, apps::AppNode
 
 poller::ViewRows LocalMemberView::makeRows(const swim::MemberTable& table) {
     updateOrder(table);
-    // The node's rows are read as they lie in memory, and so are their identities.
+    // Visit the rows and their identities in memory order for cache locality.
     std::vector<std::uint32_t> positions(table.pools()->identities.nameLimit());
     for (std::uint32_t position = 0; position < m_order.size(); ++position) {
         positions[m_order[position]] = position;
@@ -125,7 +126,7 @@ poller::ViewRows LocalMemberView::makeRows(const swim::MemberTable& table) {
 }
 
 void LocalMemberView::updateOrder(const swim::MemberTable& table) {
-    // The row of somebody who was forgotten may be another one's by now.
+    // The slot of a reaped member may have been reused for another member.
     std::size_t count = 0;
     for (std::size_t i = 0; i < m_order.size(); ++i) {
         const swim::Slot row = m_order[i];

@@ -11,14 +11,14 @@
 
 namespace swimscope::session {
 
-/// Our own node's table in the words of a peek: a member is one more observer of its cluster. Hands
-/// it to the watcher beside the node, and the node's keys too.
+/// Converts the local node's member list into a member view, so that the node counts as an
+/// observer. Passes the view and the node's keys to the ClusterMonitor.
 class LocalMemberView {
 public:
-    /// About once a second: hands on the table when it changed, and follows the keys. A large table
-    /// is handed on less often.
+    /// Publishes the member list if it is due and synchronizes the keys. Called about once per
+    /// second. Large lists are published less often.
     void publish(base::Instant now, apps::AppNode& appNode, ClusterMonitor& monitor);
-    /// The table as an answer from `asked`, for whoever hands it on now.
+    /// Returns the member list as if fetched from `target`. The caller must publish the view.
     poller::MemberViewRef makeView(base::Instant now, apps::AppNode& appNode,
                                    const base::Endpoint& target);
 
@@ -28,19 +28,19 @@ private:
     poller::ViewRows makeRows(const swim::MemberTable& table);
     void syncKeys(const wire::Security& security, ClusterMonitor& monitor);
 
-    /// Makes m_order what the node knows now.
+    /// Updates m_order to match the members in `table`.
     void updateOrder(const swim::MemberTable& table);
 
-    /// The node's rows by name, and what was last made of them.
+    /// Table slots sorted by member name, and the rows last built from them.
     std::vector<swim::Slot> m_order;
     poller::ViewRows m_rows;
-    /// Of the table then: another node may have taken the place of ours since.
+    /// Identifies the table that m_rows was built from, in case the local node has been replaced.
     std::weak_ptr<swim::SharedPools> m_pools;
     std::uint64_t m_lastChange = 0;
     base::Instant m_lastPublished{};
-    /// As the watcher has them; it begins with those of the settings.
+    /// Keys last passed to the poller, which starts with the keys from the settings.
     std::vector<base::Bytes> m_keys;
-    /// What comes in, and what goes out.
+    /// The verifyIncoming and verifyOutgoing flags last passed to the poller.
     std::pair<bool, bool> m_verifies{true, true};
 };
 

@@ -85,8 +85,8 @@ void LocalNodeHost::command(swim::CommandId id, swim::Command command) {
     m_driver.flush();
 }
 
-/// Nothing from whom our node holds dead or does not know: the watcher looks for those too, and a
-/// word of theirs would join two clusters that nobody meant to join.
+/// Ignores gossip from dead or unknown nodes. The poller contacts those too, and their gossip could
+/// merge two clusters by accident.
 void LocalNodeHost::injectGossip(const poller::GossipMessage& message) {
     const swim::MemberTable& table = std::as_const(m_appNode).node().table();
     const bool isLive =

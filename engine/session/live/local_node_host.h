@@ -14,16 +14,17 @@
 
 namespace swimscope::session {
 
-/// A speaking node on real sockets: machine and driver together, and the seeds it keeps asking
-/// until one answers. Lives on the loop's thread; must not be destroyed from its own callbacks.
+/// Runs the local node on real sockets and retries its seeds until one responds. Runs on the loop
+/// thread and must not be destroyed from its own callbacks.
 class LocalNodeHost {
 public:
     struct Callbacks {
         std::function<void(base::Instant, apps::AppNode::AnyEvent)> onEvent;
-        /// No seed answered, and they will be asked again; or one did. With the node's own words.
+        /// Called with the node's result text after each attempt to join the seeds. A failed
+        /// attempt is retried.
         std::function<void(bool failed, const base::LocalizedText& text)> onSeedResult;
     };
-    /// Ids from here on are our own questions to the node; their outcomes are not shown.
+    /// First ID of the range for internal commands. Their results are not reported.
     static constexpr swim::CommandId kInternalIds = swim::CommandId{1} << 63;
 
     LocalNodeHost(net::Loop& loop, std::unique_ptr<net::Sockets> sockets, swim::Options options,
@@ -33,20 +34,20 @@ public:
     ~LocalNodeHost();
 
     void start();
-    /// From now on others are answered while our loop is at heavy work. To be called again once
-    /// keys may have changed. Returns an error the first time that the helper thread cannot start;
+    /// Starts the helper thread that answers pings while the loop is busy. Call it again whenever
+    /// the keys may have changed. Returns an error the first time that the thread cannot start;
     /// later calls retry.
     base::Status startFallbackResponder();
-    /// At the end of the session's tick: how long it is until the next one. That comes just before
-    /// a probe, since waking up costs more than either. In a small cluster the stand-in sleeps
-    /// until it is overdue, which is in time for whoever waits a whole probe interval for an ack.
+    /// Returns the delay until the next session tick, which is placed just before a probe to save a
+    /// wakeup. In a small cluster it also lets the fallback responder sleep until that tick is
+    /// overdue. This is early enough, because peers wait a full probe interval for an ack.
     base::Duration prepareNextTick();
     void joinSeeds(std::vector<std::string> seeds);
     void stopJoining();
-    /// Seeds are asked, and none has answered yet.
+    /// Returns true while the seeds are being contacted and none has responded.
     bool isJoining() const { return m_seeds.shouldRetry(); }
     void command(swim::CommandId id, swim::Command command);
-    /// What members told the watcher beside us.
+    /// Passes gossip that the poller received to the local node.
     void injectGossip(const poller::GossipMessage& message);
 
     apps::AppNode& appNode() { return m_appNode; }
@@ -59,7 +60,7 @@ private:
 
     void drain(base::Instant now);
     void handleSeedResult(const swim::CommandResult& result);
-    /// The seeds have led back to this node, and to nobody else.
+    /// Returns true if the seeds led only to the local node itself.
     bool joinedOnlySelf() const;
     void contactSeeds();
 
@@ -71,10 +72,10 @@ private:
     std::unique_ptr<FallbackPingResponder> m_fallback;
     bool m_fallbackFailed = false;
     SeedRetry m_seeds{{}};
-    /// One of the streams that we took was our own.
+    /// True if an accepted TCP connection came from the local node itself.
     bool m_dialedSelf = false;
     std::vector<apps::AppNode::AnyEvent> m_events;
-    /// Expires with the host, for what is still planned then.
+    /// Lifetime guard for timers that fire after the host is destroyed.
     std::shared_ptr<LocalNodeHost*> m_self = std::make_shared<LocalNodeHost*>(this);
 };
 

@@ -38,7 +38,7 @@ public:
     /// Returns the reason for blocksJoin(), except during the first kPreJoinPollTimeout of a
     /// lookup.
     std::optional<base::Phrase> refusal(base::Instant now) const;
-    /// Whether the name belongs to another node that was last seen at `address`.
+    /// Returns true if the name belongs to another node that was last seen at `address`.
     bool isTakenAt(const base::Endpoint& address) const {
         return m_state == State::Taken && m_owner.isSameAddress(address);
     }

@@ -11,35 +11,34 @@
 
 namespace swimscope::session {
 
-/// A table of several living members of whom none is `known`. Whoever joins there and is at home
-/// elsewhere makes one cluster of two. `self` counts for neither side.
+/// Returns true if the view lists several live members and none of its members satisfies `isKnown`.
+/// Joining there would merge two clusters. The node named `self` is ignored.
 bool isDisjointCluster(const poller::MemberView& view, const std::string& self,
                        const std::function<bool(const std::string&)>& isKnown);
 
-/// One of these seeds has this address; names have none.
+/// Returns true if one of the seeds has this address. Seeds given by host name never match.
 bool containsAddress(const std::vector<std::string>& seeds, const base::Endpoint& address);
 
-/// Whether the seeds that a member is to join through belong to one cluster.
+/// Checks before a join whether all seeds belong to the same cluster.
 class SeedClusterCheck {
 public:
     SeedClusterCheck() = default;
-    /// Their tables are waited for until then at most. One seed alone has nothing to be compared
-    /// to.
+    /// Waits for the seeds' member lists until `deadline`. A single seed needs no check.
     SeedClusterCheck(const std::vector<std::string>& seeds, base::Instant deadline);
 
     void handleView(const poller::MemberView& view, const std::string& self);
     bool isWaiting(base::Instant now) const { return !m_pending.empty() && now < m_deadline; }
-    /// Members of one know nobody of the other.
+    /// Returns true if two seeds have no member in common.
     bool hasMultipleClusters() const { return !m_foreignSeeds.empty(); }
 
 private:
     bool m_enabled = false;
     std::set<base::Endpoint> m_pending;
     base::Instant m_deadline{};
-    /// Where the first table came from, and whom it named when it was read last.
+    /// Address of the first seed that responded, and the names in its latest member list.
     base::Endpoint m_firstAddress;
     std::set<std::string> m_firstNames;
-    /// Where the tables of others were read.
+    /// Addresses whose member list belongs to a different cluster than the first.
     std::set<base::Endpoint> m_foreignSeeds;
 };
 

@@ -8,16 +8,16 @@
 
 namespace swimscope::session {
 
-/// Why seeds let a member wait: the watcher beside its node examines each of them.
+/// Determines why a join through the seeds fails by running an endpoint check on each seed.
 class SeedDiagnoser {
 public:
-    /// In the order in which they were examined.
+    /// Receives the diagnoses in the order in which the checks finished.
     using DoneHandler = std::function<void(const diagnosis::EndpointDiagnoses&)>;
 
     explicit SeedDiagnoser(DoneHandler onDone) : m_onDone(std::move(onDone)) {}
 
-    /// `ask` begins one examination, whose finding comes back by hear(). Does nothing while some
-    /// are still open.
+    /// Calls `startCheck` for each seed; the results must be passed to handleDiagnosis(). Does
+    /// nothing while checks are pending.
     void diagnose(const std::vector<std::string>& seeds,
                   const std::function<void(const std::string&)>& startCheck);
     void handleDiagnosis(diagnosis::EndpointDiagnosis finding);

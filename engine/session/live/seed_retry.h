@@ -9,16 +9,17 @@
 
 namespace swimscope::session {
 
-/// When to ask seeds that did not answer again: after 1, 2 and then 4 seconds, until one has.
+/// Backoff for unresponsive seeds: retries after 1, 2 and then every 4 seconds until a seed
+/// responds.
 class SeedRetry {
 public:
     explicit SeedRetry(std::vector<std::string> seeds);
 
     const std::vector<std::string>& seeds() const { return m_seeds; }
-    /// There are seeds and none has answered yet.
+    /// Returns true if there are seeds and none has responded yet.
     bool shouldRetry() const { return !m_seeds.empty() && !m_answered; }
     void markAnswered() { m_answered = true; }
-    /// How long to wait now.
+    /// Records a failed attempt and returns the delay before the next one.
     base::Duration nextDelay();
 
 private:

@@ -24,7 +24,7 @@ base::Error makeWriteError(const std::string& path, int code) {
                          std::string(std::strerror(code)))};
 }
 
-/// The bytes of a new file that only its owner may read; 0, or why not.
+/// Writes a new file with mode 0600. Returns 0 or an errno value.
 int writePrivateFile(const std::string& path, std::string_view text) {
     const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
     if (file < 0) {
@@ -80,7 +80,8 @@ base::Status StateFile::write(const std::vector<diagnosis::SavedMember>& members
     }
     std::error_code failed;
     std::filesystem::create_directories(std::filesystem::path(m_path).parent_path(), failed);
-    // Of its own for each program, so that two of them never mix their bytes.
+    // Use a per-process temporary file, so that concurrent writers cannot corrupt each other's
+    // data.
     const std::string tempPath = m_path + "." + std::to_string(::getpid());
     int code = writePrivateFile(tempPath, text);
     if (code == 0 && std::rename(tempPath.c_str(), m_path.c_str()) != 0) {

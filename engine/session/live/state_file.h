@@ -9,17 +9,18 @@
 
 namespace swimscope::session {
 
-/// The file that keeps a cluster's members from one start of the program to the next. It is written
-/// whole or not at all, and for its owner's eyes only.
+/// File that persists a cluster's members across restarts. It is written atomically and is readable
+/// only by its owner.
 class StateFile {
 public:
-    /// Empty: nothing is kept.
+    /// An empty path disables persistence.
     explicit StateFile(std::string path) : m_path(std::move(path)) {}
 
     bool isEnabled() const { return !m_path.empty(); }
-    /// No file is a first start, and no error. What is no record of ours is never written over.
+    /// Returns the saved members, or an empty list if the file does not exist. An invalid file is
+    /// an error and is never overwritten.
     base::Result<std::vector<diagnosis::SavedMember>> read();
-    /// Does nothing while the members are as they were written last.
+    /// Writes the members unless they are unchanged since the last write.
     base::Status write(const std::vector<diagnosis::SavedMember>& members);
 
 private:

@@ -18,7 +18,7 @@ using diagnosis::Verdict;
 
 constexpr const char* kExtension = ".identity";
 
-/// It left after all, was forgotten, or lives anew.
+/// Returns false if the node is listed as left, has been reaped or is alive again.
 bool isStillFailed(const UnconfirmedLeave& node, const diagnosis::ClusterStatus& status) {
     const diagnosis::MemberStatus* member = status.find(node.node.name);
     return member && member->verdict() != Verdict::Left &&
@@ -34,7 +34,7 @@ UnackedLeaveStore::UnackedLeaveStore(std::string folder) : m_folder(std::move(fo
          m_nodes.size() < kMaxUnackedLeaves;
          file.increment(missing)) {
         const std::string path = file->path().string();
-        // One that somebody is writing has another ending.
+        // A file that is still being written has a different extension.
         const bool isComplete = file->path().extension() == kExtension;
         auto members = StateFile(isComplete ? path : std::string()).read();
         if (members && !members->empty()) {

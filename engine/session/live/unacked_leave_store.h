@@ -12,18 +12,18 @@
 
 namespace swimscope::session {
 
-/// Nodes of this computer's that ended while nobody could hear their goodbye, kept from one start
-/// of a program to the next: a record file for each in one folder, so that programs that end
-/// together do not write over each other. Where that never happened there is no folder.
+/// Persists local nodes whose leave was not acknowledged, so that a later start can repeat it. Each
+/// node has its own state file, so that programs that exit together do not overwrite each other.
+/// The folder is created on first use.
 class UnackedLeaveStore {
 public:
-    /// Empty: nothing is kept.
+    /// An empty folder path disables persistence.
     explicit UnackedLeaveStore(std::string folder);
 
     std::vector<diagnosis::UnconfirmedLeave> all() const;
     bool contains(std::string_view name, const base::Endpoint& address) const;
     base::Status add(diagnosis::UnconfirmedLeave node);
-    /// Forgets those whom their cluster does not miss any more.
+    /// Removes the nodes that their cluster no longer lists as failed.
     void prune(const diagnosis::ClusterStatus& status);
 
 private:
@@ -31,7 +31,7 @@ private:
     void removeIf(Predicate predicate);
 
     std::string m_folder;
-    /// With their files.
+    /// Stored nodes with the paths of their files.
     std::vector<std::pair<std::string, diagnosis::UnconfirmedLeave>> m_nodes;
 };
 

@@ -11,7 +11,7 @@ namespace swimscope::session {
 
 namespace {
 
-/// Members that are named so; more would only fill the log.
+/// Maximum number of members reported with an unrefutable suspicion. More would only flood the log.
 constexpr std::size_t kMaxUnrefutable = 64;
 
 }  // namespace

@@ -11,26 +11,26 @@
 
 namespace swimscope::session {
 
-/// What a running member notices about its own setup and that somebody should look at. Each kind is
-/// said once, so that a thousand members with the same fault are one sentence.
+/// Detects configuration problems while the local node is running. Each kind is reported once, so
+/// that many members with the same problem cause a single warning.
 class SetupWarnings {
 public:
-    /// `own` is what we announce.
+    /// `advertised` is the local node's advertise address.
     explicit SetupWarnings(base::Endpoint advertised) : m_advertised(advertised) {}
 
-    /// What our node tells: members whose addresses cannot work between two computers, and whoever
-    /// is accused in a way that it can not refute.
+    /// Checks a node event for addresses that cannot work across hosts and for suspicions that
+    /// cannot be refuted.
     std::optional<base::Phrase> onEvent(const swim::Event& event);
-    /// One of many who have arrived.
+    /// Checks the address of a newly joined member.
     std::optional<base::Phrase> onMember(const swim::Member& member);
-    /// Figures of now: a state that nears what a push/pull may carry, datagrams that got lost.
+    /// Checks the metrics for a push/pull state near the size limit and for dropped UDP packets.
     std::optional<base::Phrase> onMetrics(const swim::Counters& counters, std::uint64_t lost);
 
 private:
     std::optional<base::Phrase> onSuspicion(const swim::Member& member);
 
     base::Endpoint m_advertised;
-    /// Who was said to be accused for ever; at most kMaxUnrefutable.
+    /// Members already reported with an unrefutable suspicion; at most kMaxUnrefutable.
     std::set<std::string> m_unrefutable;
     bool m_warnedLocalLoopback = false;
     bool m_warnedPeerLoopback = false;

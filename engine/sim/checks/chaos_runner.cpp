@@ -13,12 +13,12 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::seconds;
 
-/// Hosts that must always be left running, so that there is a cluster to judge.
+/// Minimum number of hosts left running, so that there is still a cluster to check.
 constexpr std::size_t kMinRunningHosts = 3;
 constexpr std::size_t kMaxAddedHosts = 3;
-/// Two that hold each other dead when they join can forget each other before either's refutation
-/// comes: memberlist then leaves them apart, and a second join, as retrying agents make it, must
-/// do.
+/// Two nodes that have marked each other dead can reap each other after a join, before either
+/// refutation arrives. memberlist then leaves them disconnected, so a second join is allowed, as
+/// with agents that retry joins.
 constexpr int kMaxJoinAttempts = 2;
 
 std::vector<HostId> runningHosts(const Cluster& cluster) {
@@ -38,7 +38,8 @@ std::string formatMember(const std::optional<swim::Member>& member) {
                   : "unknown";
 }
 
-/// Nothing when the observer's table is right; else what is wrong with it.
+/// Describes the first error in the observer's member list, or returns nullopt if the list is
+/// correct.
 std::optional<std::string> findDisagreement(const Cluster& cluster, HostId observer,
                                             const std::vector<HostId>& running) {
     const swim::Node& node = cluster.host(observer).node();
@@ -108,8 +109,8 @@ ChaosRunner::ChaosRunner(std::uint64_t seed) : m_random(seed ^ 0xad5e75a1u) {
     m_options.converged = m_random.below(2) == 0;
     m_options.exchangesTables = m_random.below(2) == 0;
     m_mildFaultsOnly = m_random.below(4) == 0;
-    // With the two of the local profile, two members that suspect each other can both miss the
-    // other's refutation: then neither asks the other any more, and no bound holds.
+    // With the local profile's multiplier of 2, two nodes that suspect each other can both miss the
+    // refutation. They then stop probing each other, and convergence time is unbounded.
     m_options.node.retransmitMult = m_mildFaultsOnly ? 40 : 8;
     if (m_random.below(4) == 0) {
         m_options.secrets.keys.emplace_back(16, static_cast<std::uint8_t>(seed));
@@ -220,7 +221,8 @@ Fault ChaosRunner::randomMildFault(Cluster& cluster) {
         default:
             break;
     }
-    // At most half may ever be away, or gossip's promise is too weak to be demanded.
+    // Keep at least half of the hosts running. Otherwise gossip delivery is too unreliable to
+    // assert.
     if (2 * runningHosts(cluster).size() <= cluster.size() + 2) {
         return randomHarmlessAction(cluster);
     }
@@ -315,7 +317,7 @@ void ChaosRunner::heal(Cluster& cluster) {
                                     " after the last join: " + describeDisagreement(cluster));
     }
     if (m_mildFaultsOnly) {
-        // Broadcasts sent last still have their time.
+        // Allow time for the last broadcasts to be delivered.
         cluster.runFor(seconds(61));
     }
 }

@@ -9,34 +9,34 @@
 
 namespace swimscope::sim {
 
-/// What came of one adversary's run.
+/// Result of one ChaosRunner run.
 struct ChaosResult {
     std::uint64_t seed = 0;
     std::uint64_t hash = 0;
     std::size_t nodes = 0;
-    /// What was done when, as lines of a script.
+    /// The injected faults and their times, as script lines.
     std::vector<std::string> scriptLines;
-    /// Violations, and a missing agreement; empty when all went well.
+    /// Invariant violations and convergence failures. Empty if the run passed.
     std::vector<std::string> problems;
-    /// How long after the healing all agreed.
+    /// Time from healing the cluster until all nodes converged.
     base::Duration convergenceTime{};
     base::Duration virtualTime{};
 
     bool ok() const { return problems.empty(); }
-    /// The one command that repeats the run.
+    /// Returns the command line that reproduces the run.
     std::string reproCommand() const;
 };
 
-/// A small cluster against somebody who means it no good. Everything follows from the seed: how
-/// many nodes, their options, encryption, links. First faults for a minute or so, during which no
-/// invariant may break; then all is healed, one join names every host that runs (a second
-/// one if that was not enough), and within the bound all must agree: the same hosts, alive, each
-/// with its own incarnation and metadata.
+/// Randomized fault-injection test on a small cluster. The seed determines the node count, options,
+/// encryption and links. The runner injects faults for about a minute, during which no invariant
+/// may be violated. It then heals the cluster and issues a join to every running host, retrying
+/// once if needed. Within convergenceBound(), all nodes must list the same hosts as alive, each
+/// with its current incarnation and metadata.
 class ChaosRunner {
 public:
     explicit ChaosRunner(std::uint64_t seed);
 
-    /// `watcher`, if any, hears everything.
+    /// Runs the test. The optional `listener` receives every event of the run.
     ChaosResult run(RunListener* listener = nullptr);
     const ClusterOptions& options() const { return m_options; }
 
@@ -52,26 +52,28 @@ private:
     void apply(Cluster& cluster, const Fault& fault);
     HostId randomHost(const Cluster& cluster);
     HostId randomRunningHost(const Cluster& cluster);
-    /// kNoHost when all that run are stopped.
+    /// Returns kNoHost if all running hosts are paused.
     HostId randomUnpausedHost(const Cluster& cluster);
     Fault randomHarmlessAction(const Cluster& cluster);
     base::Duration randomDuration(base::Duration from, base::Duration to);
 
     base::Random m_random;
     ClusterOptions m_options;
-    /// Only what leaves no false beliefs behind, so that more can be demanded.
+    /// Restricts the run to faults that cause no false suspicions, so that stricter invariants
+    /// apply.
     bool m_mildFaultsOnly = false;
     std::uint32_t m_textCount = 0;
     ChaosResult m_result;
 };
 
-/// The time after which all agree, counted from a join after the healing: what the slowest chain of
-/// timers may take (detection of the dead at full ill health, suspicion without confirmations,
-/// forgetting rows that block a moved name, and push/pulls enough to tell everybody).
+/// Returns the maximum time from a join after healing until all nodes converge. It is the sum of
+/// the slowest chain of timers: failure detection at the worst health score, an unconfirmed
+/// suspicion, reaping of entries that block a node with a new address, and enough push/pulls to
+/// reach every node.
 base::Duration convergenceBound(const swim::Options& node, std::size_t nodes);
 
-/// True when every host that runs and does not leave lists exactly those, alive, with the
-/// incarnation and the metadata that they have themselves.
+/// Returns true if every running host that is not leaving lists exactly those hosts as alive, each
+/// with its current incarnation and metadata.
 bool isFullyConverged(const Cluster& cluster);
 
 }  // namespace swimscope::sim

@@ -13,16 +13,16 @@
 
 namespace swimscope::sim {
 
-/// Something that must never be, and was.
+/// One violation of an invariant.
 struct Violation {
     const char* invariant = "";
     HostId observer = kNoHost;
     base::Instant instant{};
-    /// One sentence.
+    /// One-sentence description.
     std::string text;
 };
 
-/// Collects violations; keeps the first hundred and counts the rest.
+/// Collects violations. Stores the first 100 and only counts the rest.
 class Violations {
 public:
     void add(Violation violation) {
@@ -40,7 +40,7 @@ private:
     std::uint64_t m_count = 0;
 };
 
-/// A row of a node's table as far as its events tell.
+/// An entry of a node's member list, as reconstructed from the node's events.
 struct TrackedRow {
     swim::State state = swim::State::Dead;
     std::uint32_t incarnation = 0;
@@ -50,36 +50,38 @@ struct TrackedRow {
     bool operator==(const TrackedRow&) const = default;
 };
 
-/// One event with what it changed. Borrowed for the call.
+/// A node event and the member list change that it caused. The references are valid only during the
+/// call.
 struct RowChange {
     const GroundTruth& truth;
     HostId observer = kNoHost;
     base::Instant now{};
     const swim::Event& event;
-    /// Whose row the event is about; kNoHost when it is about none.
+    /// The host that the event is about, or kNoHost if it is not about a member.
     HostId subject = kNoHost;
-    /// The member inside the event, where there is one.
+    /// The member carried by the event, or null.
     const swim::Member* member = nullptr;
-    /// The row before and after; nothing where there is no row.
+    /// The entry before and after the event; nullopt if the member is not listed.
     std::optional<TrackedRow> before;
     std::optional<TrackedRow> after;
-    /// False when the history of the row began before anybody watched.
+    /// False if the entry's history started before the checker was attached.
     bool known = true;
 };
 
-/// One rule that must hold in every run. Fed with what happens; keeps what it needs.
+/// A rule that must hold in every run. Receives the events of the run and keeps its own state.
 class Invariant {
 public:
     virtual ~Invariant() = default;
-    /// A few words; what `--json` and people call it.
+    /// Returns the short name used in text and `--json` output.
     virtual const char* name() const = 0;
     virtual void onEvent(const RowChange&, Violations&) {}
     virtual void onSample(const GroundTruth&, HostId, const NodeSample&, Violations&) {}
     virtual void onFaultApplied(const GroundTruth&, base::Instant, const Fault&, Violations&) {}
-    /// A node's whole table against what its events told, in order of name.
+    /// Compares a node's full member list with the entries reconstructed from its events. Both are
+    /// sorted by name.
     virtual void audit(const GroundTruth&, HostId, base::Instant, std::span<const swim::Member>,
                        std::span<const std::optional<TrackedRow>>, Violations&) {}
-    /// The run is over.
+    /// Called once at the end of the run.
     virtual void end(const GroundTruth&, base::Instant, Violations&) {}
 };
 

@@ -13,7 +13,7 @@ namespace swimscope::sim {
 
 namespace {
 
-/// What an event says about a row.
+/// The member list change that an event describes.
 struct RowUpdate {
     std::string_view name;
     const swim::Member* member = nullptr;

@@ -10,13 +10,13 @@
 
 namespace swimscope::sim {
 
-/// Watches a run for whatever must never be: keeps the ledger of all rows and asks every invariant
-/// about every event.
+/// Checks a run for invariant violations. Tracks every node's member list entries and passes each
+/// event to every invariant.
 class InvariantChecker final : public RunChecker {
 public:
-    /// No invariants yet.
+    /// Creates a checker with no invariants.
     InvariantChecker() = default;
-    /// Every invariant there is, for nodes with these options.
+    /// Creates a checker with all invariants, configured for nodes with the given options.
     static std::unique_ptr<InvariantChecker> withAllInvariants(const swim::Options& node);
 
     void add(std::unique_ptr<Invariant> invariant) { m_invariants.push_back(std::move(invariant)); }
@@ -27,14 +27,15 @@ public:
     void onBoot(const GroundTruth& truth, HostId host, base::Instant now) override;
     void onFaultApplied(const GroundTruth& truth, base::Instant now, const Fault& fault) override;
 
-    /// Compares the tables of all running nodes with what their events told.
+    /// Compares the member list of each running node with the entries reconstructed from its
+    /// events.
     void audit(const Cluster& cluster);
-    /// The run is over.
+    /// Runs the final checks at the end of the run.
     void end(const Cluster& cluster);
 
     bool passed() const { return m_violations.count() == 0; }
     const Violations& violations() const { return m_violations; }
-    /// "at 12.345 s n-0003: ... (legal changes)".
+    /// Formats a violation, for example "at 12.345 s n-0003: ... (legal changes)".
     static std::string describe(const GroundTruth& truth, const Violation& violation);
 
 private:
@@ -42,7 +43,7 @@ private:
 
     std::vector<std::unique_ptr<Invariant>> m_invariants;
     RowTracker m_rows;
-    /// The life of each host since which all its events were seen; 0 for none.
+    /// For each host, the process generation whose events were all received, or 0 if there is none.
     std::vector<std::uint32_t> m_trackedGeneration;
     Violations m_violations;
 };

@@ -5,27 +5,27 @@
 
 #include "engine/sim/checks/invariant.h"
 
-/// Rules about single rows of single tables.
+/// Invariants on individual member list entries.
 namespace swimscope::sim {
 
-/// While a row lives (alive or suspect) its incarnation never falls; and the dead come back only
-/// with a higher one, or at another address.
+/// The incarnation of an alive or suspect member never decreases. A dead member returns only with a
+/// higher incarnation or at a different address.
 class MonotonicIncarnations : public Invariant {
 public:
     const char* name() const override { return "incarnations rise"; }
     void onEvent(const RowChange& change, Violations& violations) override;
 };
 
-/// Alive to suspect, suspect to alive, living to dead or left, dead or left to alive or forgotten;
-/// nothing else.
+/// The only legal transitions are alive to suspect, suspect to alive, alive or suspect to dead or
+/// left, and dead or left to alive or reaped.
 class LegalTransitions : public Invariant {
 public:
     const char* name() const override { return "legal changes"; }
     void onEvent(const RowChange& change, Violations& violations) override;
 };
 
-/// Whatever one process announces under one incarnation is the same everywhere: address, metadata,
-/// versions. Restarted processes count from 1 again, so their hosts are not held to it.
+/// All nodes see the same address, metadata and versions for a given incarnation of a process.
+/// Restarted hosts are exempt because their incarnation starts at 1 again.
 class OneMetaPerIncarnation : public Invariant {
 public:
     const char* name() const override { return "one metadata per incarnation"; }
@@ -35,14 +35,14 @@ private:
     std::unordered_map<std::uint64_t, std::uint64_t> m_seen;
 };
 
-/// A node that runs and does not leave never calls itself suspect, dead or left.
+/// A running node that is not leaving never lists itself as suspect, dead or left.
 class SelfAlwaysAlive : public Invariant {
 public:
     const char* name() const override { return "nobody is dead to itself"; }
     void onEvent(const RowChange& change, Violations& violations) override;
 };
 
-/// The table holds what the events told, no more and no less: one event for every change.
+/// Every member list change emits exactly one event, so the list always matches the events.
 class OneEventPerChange : public Invariant {
 public:
     const char* name() const override { return "one event per change"; }

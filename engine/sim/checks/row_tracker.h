@@ -10,21 +10,21 @@
 
 namespace swimscope::sim {
 
-/// What the events of all nodes have said about all rows. Rows stand in blocks of 64 neighbours
-/// that exist only where there was an event, so that watching ten thousand nodes that agree from
-/// the start costs next to nothing, and one that joins a thousand others fills a few blocks.
+/// Reconstructs the member lists of all nodes from their events. Rows are stored in blocks of 64
+/// that are allocated on the first event. Tracking 10,000 nodes that start converged therefore
+/// costs almost nothing, and one node joining 1,000 peers fills only a few blocks.
 class RowTracker {
 public:
     struct Entry {
-        /// The row as it was; nothing when there was none.
+        /// The stored row, or nullopt if the member was not listed.
         std::optional<TrackedRow> row;
-        /// The row has had an event in this life of the observer.
+        /// True if the observer's current process has emitted an event for this row.
         bool hasHistory = false;
     };
 
     Entry find(HostId observer, std::uint32_t generation, HostId subject) const;
-    /// Puts a row (nothing: it is gone) and returns what was there. A new life of the observer
-    /// forgets all of the one before.
+    /// Stores a row (nullopt removes it) and returns the previous entry. A new generation of the
+    /// observer discards all rows of the previous one.
     Entry exchange(HostId observer, std::uint32_t generation, HostId subject,
                    std::optional<TrackedRow> row);
 

@@ -7,10 +7,10 @@
 
 #include "engine/sim/checks/invariant.h"
 
-/// Rules about nodes and about the cluster as a whole.
+/// Invariants on whole nodes and on the cluster.
 namespace swimscope::sim {
 
-/// The broadcast queue keeps its limit.
+/// The broadcast queue never exceeds its limit.
 class QueuesWithinLimits : public Invariant {
 public:
     const char* name() const override { return "queues within limits"; }
@@ -18,7 +18,7 @@ public:
                   Violations& violations) override;
 };
 
-/// After expire() the next deadline lies ahead, or a driver would spin.
+/// After expire(), the next deadline is in the future. Otherwise a driver would busy-loop.
 class DeadlinesInFuture : public Invariant {
 public:
     const char* name() const override { return "deadlines lie ahead"; }
@@ -26,21 +26,21 @@ public:
                   Violations& violations) override;
 };
 
-/// Without loss, a probe between two hosts to which nothing was ever done is answered; and as long
-/// as nothing was done to any link or process but ending and starting it, no such host declares
-/// another dead. (Somebody slow may accuse the healthy, and what is retold may win before the
-/// refutation has come round: that is the protocol, and what Lifeguard reduces. A first-hand error
-/// is ours.)
+/// Without packet loss, a probe between two hosts unaffected by faults always succeeds. If the only
+/// faults were process stops and starts, no such host declares another one dead. (A slow node can
+/// suspect a healthy one, and the gossiped suspicion can expire before the refutation arrives. That
+/// is inherent in the protocol and mitigated by Lifeguard. A failed direct probe, however,
+/// indicates a bug.)
 class NoFalseDeath : public Invariant {
 public:
     const char* name() const override { return "no false death"; }
     void onEvent(const RowChange& change, Violations& violations) override;
 };
 
-/// At no loss every broadcast reaches every host that stayed up and untouched. Gossip promises this
-/// only with a probability, so it is demanded where missing somebody is less likely than one in ten
-/// million: with a retransmit limit of at least kMinRetransmitLimit, and at least half of the hosts
-/// running.
+/// Without packet loss, every broadcast reaches every host that stayed up and was unaffected by
+/// faults. Gossip delivery is probabilistic, so this is checked only if the chance of missing a
+/// host is below one in ten million: the retransmit limit is at least kMinRetransmitLimit, and at
+/// least half of the hosts are running.
 class BroadcastsDelivered : public Invariant {
 public:
     static constexpr std::uint32_t kMinRetransmitLimit = 32;
@@ -56,10 +56,12 @@ public:
 private:
     struct PendingBroadcast {
         HostId from = kNoHost;
-        /// The process that sent it; if it ended early, so may the broadcast have.
+        /// Generation of the sending process. If that process exits early, the broadcast may be
+        /// lost.
         std::uint32_t generation = 0;
         base::Instant at{};
-        /// Hosts that have to hear it, with the process that ran then.
+        /// Hosts that must still receive the broadcast, with their generation at the time it was
+        /// sent.
         std::map<HostId, std::uint32_t> recipients;
     };
 
@@ -67,8 +69,8 @@ private:
     std::map<base::Bytes, PendingBroadcast> m_sent;
 };
 
-/// How long a broadcast may take before BroadcastsDelivered asks where it is: longer than any queue
-/// needs to be spent.
+/// Time after which BroadcastsDelivered reports a broadcast as missing. It is longer than any queue
+/// takes to drain.
 inline constexpr base::Duration kBroadcastTimeout = std::chrono::seconds(60);
 
 }  // namespace swimscope::sim

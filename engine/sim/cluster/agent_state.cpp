@@ -6,7 +6,7 @@ namespace swimscope::sim {
 
 namespace {
 
-/// Everybody tells its joining once, and its leaving later.
+/// Fixed Lamport times: each member joins once and may leave later.
 constexpr std::uint64_t kJoinLTime = 1;
 constexpr std::uint64_t kLeaveLTime = 2;
 constexpr std::uint64_t kCurrentLTime = 3;

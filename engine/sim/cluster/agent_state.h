@@ -9,8 +9,9 @@
 
 namespace swimscope::sim {
 
-/// What a Serf agent tells of its own list with every push/pull: everybody whom it ever met, long
-/// after memberlist has forgotten who failed or left. Agents differ only where they are told to.
+/// The state that a simulated Serf agent sends with every push/pull. It lists every member the
+/// agent has ever known, including failed and left members that memberlist has already reaped.
+/// Agents' states diverge only if a scenario modifies them.
 class AgentState {
 public:
     void addMember(const std::string& name) { m_known.insert(name); }
@@ -18,11 +19,11 @@ public:
     void markLeft(const std::string& name);
     base::Bytes encoded() const;
 
-    /// It has heard of so many user events more.
+    /// Advances the user event clock by `count`.
     void addUserEvents(std::uint64_t count) { m_events += count; }
-    /// It holds an order that the member should leave, which is newer than what the member tells.
+    /// Records a leave intent for the member that is newer than the member's own status.
     void addLeaveIntent(const std::string& name) { m_leaveIntents.insert(name); }
-    /// It missed the member's goodbye, and holds it failed.
+    /// Simulates a missed leave message, so that the agent treats the member as failed.
     void dropLeave(const std::string& name) {
         m_left.erase(name);
         m_missedLeaves.insert(name);

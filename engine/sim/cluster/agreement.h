@@ -10,25 +10,26 @@
 
 namespace swimscope::sim {
 
-/// Whether every host lists exactly the hosts that run. Followed from events, in constant time
-/// each: a host's list of living members is kept as the sum of a 64-bit hash of their names, which
-/// has to equal the sum over those that should be there.
+/// Tracks whether every host lists exactly the running hosts, in constant time per event. Each
+/// host's set of live members is stored as the sum of the 64-bit hashes of their names and compared
+/// with the expected sum.
 class Agreement {
 public:
     void addHost();
-    /// `host` takes part from now on: others should list it, and its list counts. It starts with an
-    /// empty list of its own.
+    /// Adds `host` to the set that every node must list, and starts checking its own member list,
+    /// which is initially empty.
     void addParticipant(HostId host, const std::string& name, base::Instant now);
-    /// As enter, with a list that is complete once settle() is called after the last of them.
+    /// Like addParticipant(), for a host that starts with a complete member list. Call
+    /// markConverged() after adding the last such host.
     void addConvergedParticipant(HostId host, const std::string& name);
     void markConverged(base::Instant now);
-    /// It does not take part any more: it died, or leaves.
+    /// Removes a host that has died or is leaving.
     void removeParticipant(HostId host, base::Instant now);
     void handleEvent(HostId observer, base::Instant now, const swim::Event& event);
     bool isConverged() const { return m_agreeing == m_participants; }
-    /// Since when all agree; nothing while they do not.
+    /// Returns the time at which all hosts converged, or nullopt if they currently disagree.
     std::optional<base::Instant> since() const { return m_since; }
-    /// Hosts whose list is right, and hosts that take part.
+    /// Number of hosts with a correct member list, and total number of participating hosts.
     std::size_t agreeingCount() const { return m_agreeing; }
     std::size_t participantCount() const { return m_participants; }
 

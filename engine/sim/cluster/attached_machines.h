@@ -9,15 +9,15 @@
 
 namespace swimscope::sim {
 
-/// Machines that are no hosts of a simulation: they look at it from outside, under its clock and
-/// on its wires. Ids begin at kFirstAttachedId.
+/// State machines that observe a simulation without being cluster hosts. They share its clock and
+/// network. Their IDs start at kFirstAttachedId.
 class AttachedMachines {
 public:
-    /// Both outlive it.
+    /// Both arguments must outlive this object.
     AttachedMachines(VirtualClock& clock, VirtualTransport& transport)
         : m_clock(clock), m_transport(transport) {}
 
-    /// As Cluster::attach.
+    /// See Cluster::attach.
     HostId add(io::StateMachine& machine, const base::Endpoint& address,
                std::function<void()> onOutput);
     const base::Endpoint& addressOf(HostId id) const {
@@ -25,11 +25,11 @@ public:
     }
     io::ExchangeId nextAccepted(HostId id) { return {at(id).nextAccepted += 2}; }
 
-    /// Lets out what it does, after anybody has spoken to it.
+    /// Performs the machine's pending actions. Call this after every call into the machine.
     void drainActions(HostId id);
     void deliver(HostId id, Input input);
     void datagramFailed(HostId id, const base::Endpoint& to, const io::NetworkError& error);
-    /// The moment of that sequence number has come.
+    /// Handles the deadline event with the given sequence number. Stale events are ignored.
     void expire(HostId id, std::uint64_t sequence);
 
 private:

@@ -92,7 +92,7 @@ const Host* Cluster::targetHost(const ScheduledEvent& event) const {
 }
 
 void Cluster::prefetchUpcoming() const {
-    // The host, its node, and then the node's own steps.
+    // One step for the host, one for its node, and then the node's own prefetch steps.
     constexpr std::size_t kSteps = 2 + swim::Node::kPrefetchSteps;
     static_assert(kSteps <= Scheduler::kLookahead);
     const auto upcoming = m_clock.scheduler().upcoming();

@@ -19,12 +19,11 @@
 
 namespace swimscope::sim {
 
-/// Many real nodes under one virtual clock that starts at 0. A run is a function of its options and
-/// of what is done to it at which instant: the same calls at the same instants give the same trace.
-/// One thread, no clock, no sockets.
-///
-/// It is one class because whoever makes a simulation, drives it and looks at it holds one thing;
-/// its parts do the work: the clock, the hosts, the wires, the witnesses.
+/// A simulated cluster of real nodes under one virtual clock that starts at 0. Runs are
+/// deterministic: the same options and the same calls at the same instants produce the same trace.
+/// It is single-threaded and uses no system clock or sockets.
+/// Kept as one class because callers create, drive and inspect a simulation through a single
+/// facade. The clock, hosts, transport and monitor do the work.
 class Cluster final : public LabWorld, private TransportHandler {
 public:
     explicit Cluster(ClusterOptions options);
@@ -34,26 +33,27 @@ public:
 
     base::Instant now() const override { return m_clock.now(); }
     const ClusterOptions& options() const override { return m_options; }
-    /// When something happens next; nothing when nothing ever will.
+    /// Returns the time of the next event, or nullopt if none is scheduled.
     std::optional<base::Instant> next() const { return m_clock.next(); }
-    /// Handles one event; false when there is none.
+    /// Processes one event. Returns false if none is scheduled.
     bool step();
-    /// Handles everything up to and including `end`, which is then the time.
+    /// Processes all events up to and including `end`, then sets the clock to `end`.
     void runUntil(base::Instant end);
     void runFor(base::Duration duration) { runUntil(now() + duration); }
-    /// True when `done` came to hold, checked after every event, within `ceiling`.
+    /// Runs until `done` returns true, checking it after every event. Returns false if `timeout`
+    /// expires first.
     bool runUntil(const std::function<bool()>& done, base::Duration timeout);
-    /// Events handled so far.
+    /// Returns the number of events processed so far.
     std::uint64_t steps() const override { return m_clock.steps(); }
 
-    /// Now. An error is one sentence, and nothing has been done.
+    /// Applies a fault immediately. On error, the cluster is unchanged.
     base::Status apply(const Fault& fault) { return m_faults.apply(fault); }
     base::Status applyAction(const LabAction& action) { return m_faults.applyAction(action); }
-    /// Calls `what` when the time has come; it may do anything, run() and step() excepted.
+    /// Schedules `callback` for the time `when`. The callback must not run or step the cluster.
     void at(base::Instant when, std::function<void()> callback) {
         m_clock.at(when, std::move(callback));
     }
-    /// Outcomes carry the id that it returns.
+    /// Sends a command to a host's node. Returns the ID that the command's result will carry.
     swim::CommandId command(HostId host, swim::Command command);
 
     std::size_t size() const { return m_hosts.size(); }
@@ -70,28 +70,31 @@ public:
     const Agreement& agreement() const { return m_monitor.agreement(); }
     const Statistics& statistics() const override { return m_monitor.statistics(); }
     Traffic traffic() const override { return m_transport.traffic(); }
-    /// Fingerprint of everything reported so far.
+    /// Returns a hash of all events reported so far.
     std::uint64_t traceHash() const { return m_monitor.trace().value(); }
     std::uint64_t eventsReported() const { return m_monitor.trace().events(); }
-    /// Messages in the air, in no order that means anything but always the same.
+    /// Visits all messages in flight, in an arbitrary but deterministic order.
     void forEachMessage(const std::function<void(const MessageView&)>& visitor) const override {
         m_transport.forEachMessage(visitor);
     }
 
-    /// A machine that is no host: under the same clock and on the same wires, which are perfect
-    /// unless a link is made otherwise, and beyond every partition. It changes nothing that chance
-    /// decides among the hosts. `heard` is called whenever it may have something new to tell; it
-    /// outlives the cluster. An address that a host could have may be given.
+    /// Attaches a state machine that is not a cluster host, such as a poller. It shares the clock
+    /// and the network, has perfect links unless configured otherwise, and is unaffected by
+    /// partitions. It does not change the random sequence of the hosts. `onOutput` is called
+    /// whenever the machine may have new events. The machine must outlive the cluster. `address`
+    /// may be in the hosts' address range.
     HostId attach(io::StateMachine& machine, const base::Endpoint& address,
                   std::function<void()> onOutput = {}) {
         return m_attached.add(machine, address, std::move(onOutput));
     }
-    /// Whoever dials `at` gets to the host, as through a TCP port forward. Datagrams do not.
+    /// Forwards TCP connections to `at` to the given host, like a port forward. UDP is not
+    /// forwarded.
     void forward(const base::Endpoint& at, HostId to) { m_transport.network().attach(to, at); }
-    /// To be called after an outside machine was spoken to by anybody but the cluster.
+    /// Performs the pending actions of an attached machine. Call this after calling the machine
+    /// directly.
     void drainActions(HostId id) { m_attached.drainActions(id); }
 
-    /// Watchers and the judge outlive the cluster or are taken off before.
+    /// Listeners and the checker must outlive the cluster or be removed first.
     void addListener(RunListener* listener) { m_monitor.addListener(listener); }
     void removeListener(RunListener* listener) { m_monitor.removeListener(listener); }
     void setChecker(RunChecker* checker) { m_monitor.setChecker(checker); }
@@ -99,12 +102,12 @@ public:
 private:
     void dispatch(const ScheduledEvent& event);
     void handleArrival(const ScheduledEvent& event);
-    /// Fetches the nodes of the next moments from memory, each a step further than in the last
-    /// event.
+    /// Prefetches the nodes targeted by the upcoming events. Each call advances every node by one
+    /// prefetch step.
     void prefetchUpcoming() const;
     const Host* targetHost(const ScheduledEvent& event) const;
 
-    // TransportHandler: hosts, and machines that are none.
+    // TransportHandler implementation, for both hosts and attached machines.
     void deliver(HostId to, Input input) override;
     std::uint32_t generationOf(HostId host) const override;
     io::ExchangeId nextAccepted(HostId host) override;

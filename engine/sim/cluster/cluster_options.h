@@ -11,30 +11,31 @@
 
 namespace swimscope::sim {
 
-/// "n-0003" for 3.
+/// Returns the default name of a host, for example "n-0003" for ID 3.
 std::string defaultHostName(HostId id);
 
 struct ClusterOptions {
     std::size_t nodes = 50;
-    /// Decides everything that chance decides.
+    /// Random seed for the whole run.
     std::uint64_t seed = 1;
-    /// Of every node; name and addresses are filled in. Compression is off by default: it costs
-    /// simulation time and changes nothing but byte counts.
+    /// Options for every node; the name and addresses are filled in per host. Compression is off by
+    /// default because it slows the simulation and only affects byte counts.
     swim::Options node = defaultNodeOptions(swim::Timing::Lan);
-    /// Instead of `node` for single hosts.
+    /// Per-host replacements for `node`.
     std::map<HostId, swim::Options> nodeOverrides;
     Secrets secrets;
     Link link;
-    /// All nodes know all from the start; else the others join the first, one after the other
-    /// within `joinSpread`.
+    /// If true, all nodes start with a complete member list. Otherwise they join the first node one
+    /// at a time within `joinSpread`.
     bool converged = false;
     base::Duration joinSpread = std::chrono::seconds(1);
-    /// Push/pulls hand over tables instead of their bytes; the outcome is the same, at a cost that
-    /// depends on the news only. Encrypted or labelled clusters always exchange bytes.
+    /// If true, push/pulls pass member lists in memory instead of encoding them. The result is the
+    /// same, but the cost depends only on the changed entries. Encrypted or labeled clusters always
+    /// exchange bytes.
     bool exchangesTables = true;
-    /// The nodes belong to Serf agents, whose list of members comes with every push/pull.
+    /// If true, the nodes simulate Serf agents and send Serf's member state with every push/pull.
     bool agents = false;
-    /// What each host announces from the start; nothing where it is not set.
+    /// Returns the initial metadata of each host. If unset, hosts have no metadata.
     std::function<base::Bytes(HostId)> meta;
 
     const swim::Options& optionsFor(HostId host) const {

@@ -12,101 +12,106 @@
 #include "engine/sim/network/latency.h"
 #include "engine/sim/network/network.h"
 
-/// What can be done to a simulated cluster: harm, its undoing, and what an operator does. Plain
-/// values, so that a script, an adversary and a person at a mouse do the same things.
+/// Faults, repairs and operator actions that can be applied to a simulated cluster. They are plain
+/// values shared by scripts, the ChaosRunner and the GUI.
 namespace swimscope::sim {
 
-/// As kill -9: nothing more is said, connections are reset, its port refuses.
+/// Kills the process, like kill -9. It sends nothing more, its connections are reset, and its port
+/// refuses new ones.
 struct Kill {
     HostId host = kNoHost;
 };
-/// As SIGSTOP: neither inputs nor timers are handled; the kernel goes on taking connections.
+/// Pauses the process, like SIGSTOP. It handles no input or timers, but the kernel still accepts
+/// connections.
 struct Pause {
     HostId host = kNoHost;
 };
-/// Ends a pause: what waited comes in, then the timers that were missed.
+/// Resumes a paused process. Queued input is delivered first, then the missed timers fire.
 struct Resume {
     HostId host = kNoHost;
 };
-/// A new process under the old name, which knows nothing and joins through any host that runs.
+/// Starts a new process with the same name and an empty member list. It joins through any running
+/// host.
 struct Restart {
     HostId host = kNoHost;
-    /// At another address; the old one is free from then on.
+    /// If true, the host moves to a new address and releases the old one.
     bool newAddress = false;
-    /// Announced instead of the old metadata.
+    /// Replacement metadata, if set.
     std::optional<base::Bytes> meta = std::nullopt;
-    /// What its node calls itself from now on; empty: as before. A simulation still calls the host
-    /// by its own name.
+    /// New node name, or empty to keep the current one. The simulation still uses the original host
+    /// name.
     std::string nodeName = {};
-    /// It announces this address instead of the one that it has.
+    /// Address to advertise instead of the host's real address.
     std::optional<base::Endpoint> advertiseAddress = std::nullopt;
 };
-/// A polite goodbye, after which the process ends. (One that stayed would be a nuisance: whoever
-/// missed the goodbye still pings it, is answered, and tells the others that it lives.)
+/// Leaves gracefully and then exits. (If the process kept running, a peer that missed the leave
+/// message would still get acks from it and gossip that it is alive.)
 struct LeaveGracefully {
     HostId host = kNoHost;
-    /// Be that nuisance.
+    /// If true, the process keeps running after it has left.
     bool keepRunning = false;
 };
-/// Every input is handled late by `by`, one after the other; nothing ends it.
+/// Delays the handling of every input by `delay`, preserving order. A zero latency removes the
+/// delay.
 struct Slow {
     HostId host = kNoHost;
     Latency delay;
 };
-/// A part of a process that fails while the rest goes on.
+/// Disables one part of a process while the rest keeps running.
 struct Disable {
     enum class Part : std::uint8_t {
-        None,  ///< all works again
-        /// Out of file handles: the kernel takes streams, nobody reads them, and none is opened.
+        None,  ///< Restores normal operation.
+        /// File descriptor exhaustion: the kernel accepts TCP connections, but the process neither
+        /// reads nor opens any.
         Streams,
-        /// A callback that never returns: only pings by stream are answered, and timers stand
-        /// still.
+        /// A callback that never returns: only TCP pings are answered, and timers do not fire.
         Gossip,
     };
     HostId host = kNoHost;
     Part part = Part::None;
 };
-/// Messages neither leave nor come in for `blocked`, then flow for `open`, and again: Lifeguard's
-/// experiment. Timers go on. `blocked` of 0 ends it.
+/// Repeatedly blocks all of a host's traffic for `blocked` and then lets it pass for `open`, as in
+/// the Lifeguard experiment. Timers keep running. A `blocked` of 0 ends the cycle.
 struct Stutter {
     HostId host = kNoHost;
     base::Duration blocked{};
     base::Duration open{};
 };
-/// Nothing passes between the two, or only not from `from` to `to`.
+/// Blocks all traffic between two hosts, or only from `from` to `to` if `oneWay` is set.
 struct Cut {
     HostId from = kNoHost;
     HostId to = kNoHost;
     bool oneWay = false;
 };
-/// Takes a cut back.
+/// Restores a link that was cut.
 struct RestoreLink {
     HostId from = kNoHost;
     HostId to = kNoHost;
 };
-/// Hosts hear only those of their own group; hosts in no group form one more.
+/// Partitions the network so that hosts reach only their own group. Unlisted hosts form one
+/// additional group.
 struct Partition {
     std::vector<std::vector<HostId>> groups;
 };
-/// Every cut, partition, slowness and pause ends and every link is as at the start. The dead stay
-/// dead.
+/// Removes all cuts, partitions, delays and pauses, and resets every link to its initial settings.
+/// Dead hosts are not restarted.
 struct Heal {};
 
-/// A property of links: of one host (all it sends and receives), of one pair in both directions, or
-/// of all when both are kNoHost.
+/// Selects links: all links of one host if only `from` is set, both directions between a pair, or
+/// all links if both are kNoHost.
 struct LinkSelector {
     HostId from = kNoHost;
     HostId to = kNoHost;
 };
-/// A firewall that drops all that travels so. May also name an outside machine (see
-/// Cluster::attach).
+/// A firewall rule that drops one transport on the selected links. It may also name an attached
+/// machine (see Cluster::attach).
 struct Block {
     LinkSelector links;
     Transport transport = Transport::Datagram;
-    /// False takes it away again.
+    /// False removes the rule.
     bool enabled = true;
-    /// It is the firewall of where.from itself, which refuses all that its programs send, by
-    /// whatever transport, and tells them.
+    /// If true, the rule is a local firewall on `links.from` that rejects all outgoing traffic on
+    /// any transport and returns an error to the sender.
     bool rejectLocally = false;
 };
 struct SetLoss {
@@ -127,34 +132,34 @@ struct SetReorder {
     base::Duration maxDelay = std::chrono::milliseconds(20);
 };
 
-/// One more host, with a node that joins through any host that runs.
+/// Adds a host whose node joins through any running host.
 struct AddHost {
-    /// Empty: the next of the row, "n-0051".
+    /// If empty, the next default name is used, such as "n-0051".
     std::string name;
-    /// Its node takes the name of this host's, which makes a name conflict. A simulation still
-    /// calls the host by its own.
+    /// If set, the new node uses this host's name, which causes a name conflict. The simulation
+    /// still uses the new host's own name.
     HostId duplicateNameOf = kNoHost;
 };
-/// Push/pull with each of the others in turn; none named: with every host that runs.
+/// Performs a push/pull with each seed in turn, or with every running host if `seeds` is empty.
 struct JoinHosts {
     HostId host = kNoHost;
     std::vector<HostId> seeds;
 };
-/// A user message for everybody. memberlist gossips it from its sender only and leaves the rest to
-/// the application; this one tells on what it hears for the first time.
+/// Broadcasts a user message. memberlist gossips it only from the sender and leaves relaying to the
+/// application. The simulated application relays each message when it first receives it.
 struct BroadcastText {
     HostId host = kNoHost;
     base::Bytes bytes;
     /// Adds the Swimscope envelope. Live labs only.
     bool envelope = false;
 };
-/// A user message for one, by stream or by datagram.
+/// Sends a user message to one node over TCP (`reliable`) or UDP.
 struct SendText {
     HostId host = kNoHost;
     HostId to = kNoHost;
     base::Bytes bytes;
     bool reliable = true;
-    /// As in BroadcastText.
+    /// Adds the Swimscope envelope. Live labs only.
     bool envelope = false;
 };
 struct SetMeta {

@@ -158,7 +158,7 @@ base::Status FaultApplier::operator()(const Stutter& fault) {
     return {};
 }
 
-/// Goes on as long as it could be begun.
+/// Starts the next phase of a stutter cycle, unless the cycle was replaced or is no longer allowed.
 void FaultApplier::advanceStutter(const Stutter& fault, std::uint64_t run, bool blocked) {
     if (m_stutterRuns[fault.host] != run || !m_hosts.checkSupported(fault)) {
         return;
@@ -327,7 +327,7 @@ base::Status FaultApplier::operator()(const AddHost& fault) {
         return base::Error{added.error()};
     }
     if (m_truth.degraded || !nodeName.empty()) {
-        // Its links may be as bad as those of the others.
+        // Existing link faults may also apply to the new host.
         markAffected(*added);
     }
     m_hosts.boot(*added);

@@ -10,16 +10,16 @@
 
 namespace swimscope::sim {
 
-/// Carries out faults and other interventions, in a simulation as in a live lab: refuses what
-/// cannot be, changes the network, lets HostControl do what is done to hosts, and notes in the
-/// truth who was touched.
+/// Applies faults and other lab actions to a simulation or a live lab. It validates each action,
+/// updates the network, delegates host operations to HostControl, and records the affected hosts in
+/// the ground truth.
 class FaultApplier {
 public:
-    /// All of them outlive it. Network and truth are the world's.
+    /// All arguments must outlive the applier. `network` and `truth` must belong to `world`.
     FaultApplier(const LabWorld& world, HostControl& hosts, Network& network, GroundTruth& truth)
         : m_world(world), m_hosts(hosts), m_network(network), m_truth(truth) {}
 
-    /// An error is one sentence, and nothing has been done.
+    /// Applies a fault. On error, nothing is changed.
     base::Status apply(const Fault& fault);
     base::Status applyAction(const LabAction& action);
 
@@ -49,25 +49,25 @@ private:
     base::Status operator()(const RotateKey& fault);
 
     base::Status checkKnown(HostId id) const;
-    /// A program from outside does not do what it is told.
+    /// Fails for external nodes, which the lab cannot control.
     base::Status checkManaged(HostId id) const;
     base::Status checkRunning(HostId id) const;
-    /// A stopped process takes no commands either.
+    /// Also fails if the process is paused, because it cannot handle commands.
     base::Status checkNotPaused(HostId id) const;
 
     void markAffected(HostId id);
     void markAllAffected();
     base::Status changeLinks(const LinkSelector& where, const std::function<void(Link&)>& change);
     void advanceStutter(const Stutter& fault, std::uint64_t run, bool blocked);
-    /// Two that cannot read each other are as good as cut off; a rotation in the right order never
-    /// comes to that.
+    /// Marks the host as affected if it and a peer cannot decrypt each other's messages, which is
+    /// equivalent to a cut link. A correctly ordered key rotation never causes this.
     void checkKeyMismatch(HostId id);
 
     const LabWorld& m_world;
     HostControl& m_hosts;
     Network& m_network;
     GroundTruth& m_truth;
-    /// Which Stutter of a host is the last one; older ones end when they notice.
+    /// ID of the latest Stutter of each host. Older cycles stop at their next timer.
     std::map<HostId, std::uint64_t> m_stutterRuns;
 };
 

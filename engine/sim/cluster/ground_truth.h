@@ -11,26 +11,26 @@
 
 namespace swimscope::sim {
 
-/// What is really so about a host, whatever the nodes believe.
+/// The actual state of a host, regardless of what the nodes report.
 struct HostTruth {
     std::string name;
-    /// What its node is called, where that is not the name of the host.
+    /// Node name, if it differs from the host name.
     std::string nodeName = {};
-    /// A process runs, stopped or not.
+    /// True if a process exists, even if it is paused.
     bool running = false;
     bool paused = false;
-    /// Told to leave, in this life.
+    /// True if the current process received a leave command.
     bool leaving = false;
-    /// A fault has ever been done to the host or to one of its links.
+    /// True if a fault was ever applied to the host or one of its links.
     bool affected = false;
-    /// Counts processes.
+    /// Number of processes started on the host so far.
     std::uint32_t generation = 0;
-    /// A program from outside a live lab, which nobody here can control or look into.
+    /// True for an external node of a live lab, which the lab can neither control nor inspect.
     bool external = false;
-    /// When the process was killed; meaningful while it does not run.
+    /// Time at which the process terminated. Valid only while `running` is false.
     base::Instant diedAt{};
 
-    /// A new process.
+    /// Records the start of a new process.
     void markStarted() {
         running = true;
         paused = false;
@@ -44,7 +44,8 @@ struct HostTruth {
     }
 };
 
-/// What is really so. Invariants and statistics compare it with what nodes say.
+/// The actual state of the cluster. Invariants and statistics compare it with what the nodes
+/// report.
 class GroundTruth {
 public:
     HostId add(std::string name) {
@@ -57,7 +58,7 @@ public:
     HostTruth& host(HostId id) { return m_hosts[indexOf(id)]; }
     const HostTruth& host(HostId id) const { return m_hosts[indexOf(id)]; }
     std::size_t size() const { return m_hosts.size(); }
-    /// kNoHost when nobody has this name.
+    /// Returns the host with this name, or kNoHost.
     HostId find(std::string_view name) const {
         const HostId parsed = parseDefaultName(name);
         if (parsed != kNoHost && parsed <= m_hosts.size() &&
@@ -68,16 +69,16 @@ public:
         return found == m_byName.end() ? kNoHost : found->second;
     }
 
-    /// Some node is not called by the name of its host, so that two may go by one name.
+    /// True if some node's name differs from its host name, so node names may not be unique.
     bool hasRenamedNodes = false;
-    /// Some links lose packets at random, so that anybody may be suspected.
+    /// True if links lose packets at random, so any node may be suspected.
     bool lossy = false;
-    /// Some process or link was once stopped, slowed, cut or made worse, so that wrong beliefs may
-    /// go round. Never taken back.
+    /// True if a process or link was ever paused, slowed, cut or otherwise degraded, so incorrect
+    /// states may be gossiped. Never reset.
     bool degraded = false;
 
 private:
-    /// 17 for "n-0017": nearly all names can be looked up without a search.
+    /// Returns 17 for "n-0017", which lets most lookups skip the map.
     static HostId parseDefaultName(std::string_view name) {
         if (name.size() < 3 || name[0] != 'n' || name[1] != '-' || name.size() > 9) {
             return kNoHost;

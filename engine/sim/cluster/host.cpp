@@ -118,7 +118,7 @@ std::optional<base::Instant> Host::queueInput(base::Instant now, Input input,
         return std::nullopt;
     }
     m_inboxBytes += bytes;
-    // In order: a late input holds up those behind it.
+    // Preserve order: a delayed input also delays later inputs.
     m_lastReady = std::max(m_lastReady, now + m_inputDelay.draw(random));
     m_inbox.push_back({m_lastReady, std::move(input)});
     return m_lastReady;
@@ -158,7 +158,7 @@ bool canPerform(const Host& host, const io::Action& action) {
     if (std::holds_alternative<io::CloseStream>(action)) {
         return true;
     }
-    // An answered ping is that short, and no table is.
+    // An ack fits in this size, but a member list does not.
     constexpr std::size_t kMaxAckSize = 96;
     const auto* written = std::get_if<io::SendOnStream>(&action);
     return written != nullptr && sizeOf(*written) <= kMaxAckSize;

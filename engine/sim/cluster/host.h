@@ -19,7 +19,8 @@
 
 namespace swimscope::sim {
 
-/// Answers of a simulated application: metadata, and the state of a Serf agent if it is one.
+/// Delegate of a simulated application. Provides the metadata and, for a Serf agent, the push/pull
+/// state.
 class PlainApplication : public swim::Delegate {
 public:
     base::Bytes meta;
@@ -45,37 +46,38 @@ struct ResolvedInput {
     io::ResolveId id;
     std::vector<base::Endpoint> addresses;
 };
-/// Anything that reaches a node from outside.
+/// Any network input to a node.
 using Input = std::variant<DatagramInput, StreamInput, ResolvedInput>;
 void dispatchInput(io::StateMachine& machine, base::Instant now, Input& input);
 
-/// What a cluster shares: keys (the first encrypts; none: no encryption) and a label.
+/// Cluster-wide encryption keys and label. The first key is the primary key; no keys means no
+/// encryption.
 struct Secrets {
     std::vector<base::Bytes> keys;
     std::string label;
-    /// Plaintext is accepted in spite of keys, as while a cluster begins to encrypt.
+    /// Accepts plaintext even though keys are set, as during a rollout of encryption.
     bool acceptsPlaintext = false;
 
-    /// Keys of a wrong length are left out.
+    /// Builds the security settings. Keys with an invalid length are skipped.
     wire::Security security() const;
 };
 
-/// What is decided before a host exists.
+/// Configuration from which a host is created.
 struct HostConfig {
     std::string name;
-    /// What its node is called, where that is not the name of the host.
+    /// Node name, if it differs from the host name.
     std::string nodeName;
     swim::Options options;
     Secrets secrets;
     base::Bytes meta;
-    /// Its application is a Serf agent.
+    /// True if the application is a simulated Serf agent.
     bool agent = false;
-    /// Announced instead of its address.
+    /// Address to advertise instead of the host's real address.
     std::optional<base::Endpoint> advertised = std::nullopt;
 };
 
-/// One computer of the simulation with one real node on it, and everything that can be wrong with
-/// it: stopped, reading late, or cut off from its own network card for a while.
+/// A simulated host that runs one real node. It also stores the host's fault state: paused, slow to
+/// handle input, or temporarily blocked from the network.
 class Host {
 public:
     Host(HostId id, HostConfig config, base::Endpoint address);
@@ -84,59 +86,60 @@ public:
     const std::string& name() const { return m_config.name; }
     const base::Endpoint& address() const { return m_address; }
     const HostConfig& config() const { return m_config; }
-    /// Only while the process runs.
+    /// Valid only while the process is running.
     const swim::Node& node() const { return *m_node; }
     swim::Node& node() { return *m_node; }
-    /// A paused process runs, a killed one does not.
+    /// Returns true if the process exists, even if it is paused.
     bool running() const { return m_node != nullptr; }
     bool paused() const { return m_paused; }
     bool blocked() const { return m_blocked; }
     bool slow() const { return m_inputDelay != Latency{}; }
-    /// Counts the processes that ran here; 0 before the first.
+    /// Returns the number of processes started on this host so far; 0 before the first boot.
     std::uint32_t generation() const { return m_generation; }
-    /// Told to leave in this life.
+    /// Returns true if the current process received a leave command.
     bool leaving() const { return m_leaving; }
 
-    /// A process with a node that has not been started yet.
+    /// Creates a new process. Its node is not started yet.
     void boot(std::uint64_t seed, std::shared_ptr<swim::SharedPools> pools);
-    /// The process is gone with everything that waited for it.
+    /// Terminates the process and discards its queued input and output.
     void halt();
     void moveTo(base::Endpoint address) { m_address = address; }
-    /// What it answers may be changed by whoever arranges a cluster.
+    /// Returns the delegate, which cluster setup code may modify.
     PlainApplication& application() const { return *m_application; }
     void setPaused(bool paused) { m_paused = paused; }
     void setBlocked(bool blocked) { m_blocked = blocked; }
-    /// No latency ends it: what still waits may be handled at once.
+    /// Sets the input delay. A zero latency removes the delay and makes queued input ready
+    /// immediately.
     void setInputDelay(Latency delay);
-    /// The next process calls itself so, unless that is empty, and announces this address instead
-    /// of its own.
+    /// Sets the node name (unless empty) and the advertised address for the next process.
     void setIdentity(const std::string& nodeName, std::optional<base::Endpoint> address);
     void setLeaving() { m_leaving = true; }
-    /// Begins to fetch from memory what the next input needs: the host, the node, and then what
-    /// swim::Node::prefetch says.
+    /// Prefetches the memory needed for the next input. Step 0 covers the host, step 1 the node,
+    /// and later steps are delegated to the node.
     void prefetch(std::size_t step, bool toExpire) const;
 
     io::ExchangeId nextAccepted() { return {m_nextAccepted += 2}; }
 
-    /// True when an input has to wait behind others or for the process.
+    /// Returns true if new input must be queued, because the process is not ready or earlier input
+    /// is waiting.
     bool mustQueueInput() const { return m_paused || m_blocked || slow() || !m_inbox.empty(); }
-    /// Keeps an input; returns when it may be handled, or nothing when the buffer is full and a
-    /// datagram was dropped.
+    /// Queues an input and returns the time at which it may be handled. Returns nullopt if the
+    /// socket buffer is full and the packet was dropped.
     std::optional<base::Instant> queueInput(base::Instant now, Input input, base::Random& random);
-    /// The next input that may be handled at `now`.
+    /// Removes and returns the next input that is ready at `now`, if any.
     std::optional<Input> takeReadyInput(base::Instant now);
     std::size_t queuedCount() const { return m_inbox.size(); }
     void handle(base::Instant now, Input input);
 
-    /// Actions that a blocked host could not perform.
+    /// Actions deferred while the host is blocked.
     std::vector<io::Action>& outbox() { return m_outbox; }
 
-    /// The planned deadline moment that counts, by its sequence number; 0 for none.
+    /// Sequence number of the currently valid deadline event; 0 if there is none.
     std::uint64_t armedSequence = 0;
     base::Instant armedAt{};
-    /// What the node's deadline was after its last input.
+    /// The node's deadline after its most recent input.
     std::optional<base::Instant> nextDeadline;
-    /// The part of its process that does not work.
+    /// The part of the process that is disabled.
     Disable::Part disabled = Disable::Part::None;
 
 private:
@@ -162,11 +165,11 @@ private:
     bool m_leaving = false;
 };
 
-/// Its timers stand still.
+/// Returns true if the host's timers do not fire.
 inline bool areTimersStalled(const Host& host) {
     return host.paused() || host.disabled == Disable::Part::Gossip;
 }
-/// Whether the part of its process that works can do this.
+/// Returns whether a partly disabled process can still perform `action`.
 bool canPerform(const Host& host, const io::Action& action);
 
 }  // namespace swimscope::sim

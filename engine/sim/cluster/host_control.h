@@ -10,31 +10,32 @@
 
 namespace swimscope::sim {
 
-/// Ids of commands that a lab gives by itself; outcomes from kOwnIds on are not reported.
+/// IDs of commands that the lab issues internally. Results with an ID of kInternalCommandId or
+/// higher are not reported.
 inline constexpr swim::CommandId kInternalCommandId = swim::CommandId{1} << 63;
 inline constexpr swim::CommandId kInternalJoinId = kInternalCommandId + 1;
 inline constexpr swim::CommandId kInternalLeaveId = kInternalCommandId + 2;
 
-/// How the hosts of a LabWorld are controlled: what a FaultApplier does things with. Whoever is
-/// named exists and is ours. Each call keeps the truth in step. An error is one sentence.
+/// Interface through which a FaultApplier controls the hosts of a LabWorld. Every host argument
+/// must exist and must not be an external node. Each call also updates the ground truth.
 class HostControl {
 public:
     virtual ~HostControl() = default;
 
-    /// Whether this world can do such a thing at all.
+    /// Returns an error if this kind of lab does not support the fault.
     virtual base::Status checkSupported(const Fault&) const { return {}; }
-    /// Tells whoever watches that it was done.
+    /// Notifies listeners that a fault was applied.
     virtual void onFaultApplied(const Fault& fault) = 0;
 
-    /// One more host, on which nothing runs yet. `nodeName` as in HostConfig.
+    /// Adds a host without starting a process on it. `nodeName` is as in HostConfig.
     virtual base::Result<HostId> addHost(const std::string& name, const std::string& nodeName) = 0;
-    /// What the next process on a host that has none is to be.
+    /// Configures the next process of a host that is not running.
     virtual base::Status prepareRestart(const Restart& restart) = 0;
-    /// A new process.
+    /// Starts a new process on the host.
     virtual void boot(HostId host) = 0;
-    /// The process is gone at once, with everything that waited for it.
+    /// Terminates the process immediately and discards its queued input.
     virtual void terminate(HostId host) = 0;
-    /// Lets it join through one of the others, and again until one has answered.
+    /// Joins the host through one of its peers, retrying until the join succeeds.
     virtual void joinAnyPeer(HostId host) = 0;
     virtual void command(HostId host, swim::Command command, swim::CommandId id) = 0;
 
@@ -43,20 +44,20 @@ public:
     virtual void setBlocked(HostId host, bool blocked) = 0;
     virtual void setLeaving(HostId host) = 0;
     virtual void disable(HostId, Disable::Part) {}
-    /// Ends everything that was done to it and can be ended: it leaves all the same.
+    /// Clears all reversible faults on the host. A leave in progress continues.
     virtual void heal(HostId host) = 0;
 
-    /// Metadata that the node announces when it is told to look again.
+    /// Sets the metadata that the node announces on its next update.
     virtual base::Status setMeta(HostId host, const base::Bytes& meta) = 0;
     /// Returns the bytes to send, or an error if a recipient would discard or misread them.
     virtual base::Result<base::Bytes> encodeMessage(const SendText& send) { return send.bytes; }
     virtual base::Result<swim::Broadcast> encodeBroadcast(const BroadcastText& broadcast) = 0;
 
-    /// A datagram in the air that shall not arrive, or later.
+    /// Drops or delays a packet in flight.
     virtual base::Status dropMessage(std::uint64_t serial) = 0;
     virtual base::Status delayMessage(std::uint64_t serial, base::Duration delay) = 0;
 
-    /// Does something that much later, unless the world is gone by then.
+    /// Runs `callback` after `delay`, unless the lab has been destroyed by then.
     virtual void schedule(base::Duration delay, std::function<void()> callback) = 0;
 };
 

@@ -10,7 +10,7 @@ namespace swimscope::sim {
 
 namespace {
 
-/// How the seeds of processes follow from the cluster's, far apart from each other.
+/// Derives a well-separated random seed for each process from the cluster seed.
 std::uint64_t processSeed(std::uint64_t seed, HostId host, std::uint32_t generation) {
     base::Random random(seed ^ (std::uint64_t{host} << 32) ^
                         (std::uint64_t{generation} * 0x9e3779b9u));
@@ -136,7 +136,7 @@ void HostManager::boot(HostId id) {
 
 void HostManager::terminate(HostId id) {
     Host& host = at(id);
-    // While it still counts as running, so that its streams can say goodbye.
+    // Do this while the process still counts as running, so that its connections can send resets.
     m_transport.streams().processEnded(m_clock.now(), id);
     host.halt();
     m_truth.host(id).markStopped(m_clock.now());
@@ -250,8 +250,8 @@ void HostManager::schedule(base::Duration delay, std::function<void()> callback)
 void HostManager::onNodeEvent(Host& host, swim::Event& event) {
     if (auto& agent = host.application().agent) {
         agent->handleEvent(event);
-        // Serf tells that it leaves before memberlist does, so that a suspicion on the way out is
-        // no failure to whoever could hear it.
+        // Serf broadcasts a leave intent before memberlist leaves. An agent that could receive the
+        // intent therefore treats the member as left, even if memberlist declares it dead.
         if (const auto* died = std::get_if<swim::Died>(&event)) {
             const HostId deadHost = m_truth.find(died->member.name());
             if (deadHost != kNoHost && m_truth.host(deadHost).leaving &&

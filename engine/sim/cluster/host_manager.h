@@ -13,21 +13,21 @@
 
 namespace swimscope::sim {
 
-/// The hosts of a simulation, and how they are controlled. Keeps the truth about them, and does
-/// what their applications do: they tell on a text for all, join again when nobody answered, and
-/// end when they have said goodbye.
+/// Owns and controls the hosts of a simulation and keeps their ground truth up to date. It also
+/// implements their application behavior: relaying broadcasts, retrying failed joins, and exiting
+/// after a graceful leave.
 class HostManager final : public HostControl, private NodeListener {
 public:
-    /// All of them outlive it.
+    /// All arguments must outlive this object.
     HostManager(const ClusterOptions& options, VirtualClock& clock, VirtualTransport& transport,
                 RunMonitor& monitor, GroundTruth& truth, base::Random& random);
-    /// Makes those that the options ask for, and lets them begin.
+    /// Creates and starts the hosts specified by the options.
     void start();
 
     std::size_t size() const { return m_hosts.size(); }
     Host& at(HostId id) const { return *m_hosts[indexOf(id)]; }
     NodeRunner& runner() { return m_runner; }
-    /// The process that runs there; 0 when none does.
+    /// Returns the generation of the host's running process, or 0 if it is not running.
     std::uint32_t generationOf(HostId id) const {
         return at(id).running() ? at(id).generation() : 0;
     }
@@ -53,11 +53,11 @@ public:
     void schedule(base::Duration delay, std::function<void()> callback) override;
 
 private:
-    /// Makes the process; its node has not been started.
+    /// Creates the host's process without starting its node.
     Host& createProcess(HostId id);
-    /// One after the other, each joining the first.
+    /// Starts the hosts one at a time. Each joins the first host.
     void startCold();
-    /// All know all.
+    /// Starts all hosts with a complete member list.
     void startConverged();
     void onNodeEvent(Host& host, swim::Event& event) override;
     void relayBroadcast(HostId id, const swim::MessageReceived& message);
@@ -72,9 +72,9 @@ private:
     std::shared_ptr<swim::SharedPools> m_pools;
     NodeRunner m_runner;
     std::vector<std::unique_ptr<Host>> m_hosts;
-    /// The last address given out, see makeSimAddress.
+    /// Number of the most recently assigned address; see makeSimAddress().
     std::uint32_t m_lastAddressNumber = 0;
-    /// What was broadcast by BroadcastText, and who has told it on.
+    /// Payload of each BroadcastText, and the hosts that have already sent or relayed it.
     std::map<base::Bytes, std::set<HostId>> m_broadcastRelays;
 };
 

@@ -14,37 +14,37 @@
 
 namespace swimscope::sim {
 
-/// A cluster of real nodes in which one can intervene. A simulation and a live lab differ in what
-/// the clock is, in how traffic passes, and in how a host is controlled (HostControl): faults,
-/// notes and pictures stand above that and know no difference.
+/// Read-only interface to a lab cluster of real nodes. A simulation and a live lab differ in their
+/// clock, their transport and their HostControl. Faults, annotations and frames are built on this
+/// interface and work with both.
 class LabWorld {
 public:
     virtual ~LabWorld() = default;
 
-    /// What the clock is: virtual time, or the computer's.
+    /// Returns the current time: virtual in a simulation, real in a live lab.
     virtual base::Instant now() const = 0;
-    /// Events so far.
+    /// Returns the number of events processed so far.
     virtual std::uint64_t steps() const = 0;
 
-    /// How it was made.
+    /// Returns the options that the cluster was created with.
     virtual const ClusterOptions& options() const = 0;
-    /// Its hosts, in the order in which they came, and how they really are.
+    /// Returns the actual state of all hosts, in the order in which they were added.
     virtual const GroundTruth& truth() const = 0;
-    /// Null unless a process that is ours runs on the host.
+    /// Returns the host's node, or null if it is not running or is external.
     virtual const swim::Node* node(HostId host) const = 0;
     virtual const base::Endpoint& addressOf(HostId host) const = 0;
-    /// Whoever speaks from that address, kNoHost for a stranger. Streams come from ports of their
-    /// own.
+    /// Returns the host that sends from this address, or kNoHost if it is unknown. TCP connections
+    /// use ephemeral source ports.
     virtual HostId findSender(const base::Endpoint& from) const = 0;
-    /// What the host reads or sends comes late.
+    /// Returns true if the host's input or output is delayed.
     virtual bool isDelayed(HostId host) const = 0;
-    /// Datagrams that the host's computer had no room for.
+    /// Returns the number of packets dropped because the host's receive buffer was full.
     virtual std::uint64_t datagramsLost(HostId) const { return 0; }
 
-    /// How traffic passes.
+    /// Returns the current link settings, cuts and partitions.
     virtual const Network& network() const = 0;
     virtual Traffic traffic() const = 0;
-    /// What is in the air, in no order that means anything.
+    /// Visits all messages in flight, in no particular order.
     virtual void forEachMessage(const std::function<void(const MessageView&)>& visitor) const = 0;
 
     virtual const Statistics& statistics() const = 0;

@@ -4,7 +4,7 @@
 
 namespace swimscope::sim {
 
-/// A real process on real sockets cannot be treated so.
+/// Returns true if the fault cannot be applied to a real process on real sockets.
 inline bool needsSimulation(const Fault& fault) {
     if (const auto* restart = std::get_if<Restart>(&fault)) {
         return !restart->nodeName.empty() || restart->advertiseAddress.has_value();

@@ -11,18 +11,18 @@
 
 namespace swimscope::sim {
 
-/// Who hears what the nodes of a simulation say.
+/// Receives the events that simulated nodes emit.
 class NodeListener {
 public:
     virtual ~NodeListener() = default;
     virtual void onNodeEvent(Host& host, swim::Event& event) = 0;
 };
 
-/// Lets the nodes of hosts run: hands them what arrives, at once or when their process gets to it,
-/// lets out what they do and say, and keeps their deadlines.
+/// Drives the nodes of a simulation. It delivers input immediately or when the process is ready,
+/// performs the nodes' actions, forwards their events and schedules their deadlines.
 class NodeRunner {
 public:
-    /// All of them outlive it.
+    /// All arguments must outlive the runner.
     NodeRunner(VirtualClock& clock, VirtualTransport& transport, RunMonitor& monitor,
                base::Random& random, swim::SharedPools& pools, NodeListener& listener)
         : m_clock(clock),
@@ -32,16 +32,16 @@ public:
           m_pools(pools),
           m_listener(listener) {}
 
-    /// A datagram has come to the host's address.
+    /// Handles a UDP packet that arrived at the host's address.
     void handleArrival(Host& host, InFlightPacket packet);
     void deliver(Host& host, Input input);
-    /// Whatever waits for a process that may go on.
+    /// Delivers all queued input that is ready.
     void processInbox(Host& host);
-    /// The moment of that sequence number has come.
+    /// Handles the deadline event with the given sequence number. Stale events are ignored.
     void handleDeadline(Host& host, std::uint64_t sequence);
-    /// Lets the node look at its timers.
+    /// Runs the node's expired timers.
     void expire(Host& host);
-    /// What the node did and said: after everything that spoke to it.
+    /// Processes the node's pending actions and events. Call this after every call into the node.
     void drain(Host& host);
 
 private:

@@ -10,12 +10,12 @@
 #include "engine/sim/network/packet_pool.h"
 #include "engine/swim/event.h"
 
-/// Who looks at a cluster while it runs.
+/// Interfaces for observing a running cluster.
 namespace swimscope::sim {
 
-/// A message in the air, as shown to whoever watches. Borrowed for the call.
+/// A message in flight, as passed to listeners. Valid only during the call.
 struct MessageView {
-    /// Of a datagram, for dropMessage and delayMessage; 0 for a piece of a stream.
+    /// Serial number of a UDP packet, for dropMessage() and delayMessage(); 0 for a TCP segment.
     std::uint64_t serial = 0;
     MessageKind kind = MessageKind::Opaque;
     HostId from = kNoHost;
@@ -23,12 +23,12 @@ struct MessageView {
     base::Instant sent{};
     base::Instant arrival{};
     std::size_t size = 0;
-    /// Empty where a table stands for them (ClusterOptions::exchangesTables).
+    /// Empty if a member list is passed in memory (see ClusterOptions::exchangesTables).
     base::BytesView bytes;
 };
 
-/// Hears what happens in a cluster. Calls come in the middle of an event: nothing that changes the
-/// cluster may be called from them.
+/// Receives the events and messages of a running cluster. Callbacks run in the middle of a
+/// simulation step and must not modify the cluster.
 class RunListener {
 public:
     virtual ~RunListener() = default;
@@ -39,18 +39,18 @@ public:
     virtual void onFaultApplied(base::Instant, const Fault&) {}
 };
 
-/// What a node looks like from outside after an input; for judges.
+/// A node's externally visible state after an input, passed to a RunChecker.
 struct NodeSample {
     base::Instant now{};
-    /// The input was expire().
+    /// True if the input was expire().
     bool expired = false;
     std::optional<base::Instant> deadline;
-    /// Broadcasts that wait; counted now and then, else 0.
+    /// Number of queued broadcasts. It is only sampled occasionally and is 0 otherwise.
     std::uint64_t queued = 0;
 };
 
-/// Judges a run while it happens (see invariant_checker.h). As a watcher, it must not change the
-/// cluster.
+/// Checks a run while it executes (see invariant_checker.h). Like a RunListener, it must not modify
+/// the cluster.
 class RunChecker {
 public:
     virtual ~RunChecker() = default;

@@ -12,8 +12,8 @@
 
 namespace swimscope::sim {
 
-/// Everybody who hears what happens in a simulation: its fingerprint, its figures, a judge if there
-/// is one, and watchers.
+/// Distributes the events of a simulation to the trace hash, the statistics, the optional checker
+/// and the listeners.
 class RunMonitor {
 public:
     explicit RunMonitor(const GroundTruth& truth) : m_truth(truth) {}
@@ -23,7 +23,7 @@ public:
     const Statistics& statistics() const { return m_statistics; }
     const TraceHash& trace() const { return m_trace; }
 
-    /// They outlive the simulation or are taken off before.
+    /// Listeners must outlive the simulation or be removed first.
     const std::vector<RunListener*>& listeners() const { return m_listeners; }
     void addListener(RunListener* listener) { m_listeners.push_back(listener); }
     void removeListener(RunListener* listener) { std::erase(m_listeners, listener); }
@@ -31,10 +31,11 @@ public:
 
     void onBoot(base::Instant now, HostId host);
     void onFaultApplied(base::Instant now, const Fault& fault);
-    /// A node said it. Watchers hear of it by report(), unless it is nobody's business.
+    /// Records a node event. Listeners receive it separately through publishEvent(), unless it is
+    /// internal.
     void recordEvent(base::Instant now, HostId host, const swim::Event& event);
     void publishEvent(base::Instant now, HostId host, swim::Event&& event);
-    /// A node has looked at its timers, after so many events.
+    /// Called after a node has run its timers. `steps` is the number of simulation events so far.
     void onTimersExpired(base::Instant now, std::uint64_t steps, const Host& host);
 
 private:

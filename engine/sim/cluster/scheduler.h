@@ -10,23 +10,24 @@
 
 namespace swimscope::sim {
 
-/// What a planned moment is about; the index of the moment leads to the rest in a pool.
+/// The kind of a scheduled event. It determines what the event's index refers to.
 enum class ScheduledKind : std::uint8_t {
     /// A node's deadline; the index is its host.
     Deadline,
-    /// A datagram arrives; the index is its flight.
+    /// A UDP packet arrives; the index is its slot in the packet pool.
     Datagram,
-    /// A piece of a stream arrives; the index is its segment.
+    /// A TCP segment arrives; the index is its slot.
     Segment,
-    /// A connection goes on by itself (dialling, sending again); the index is the connection.
+    /// A connection timer fires (dial or retransmit); the index is the connection.
     Connection,
-    /// A host that reads late gets to its next input; the index is the host.
+    /// A slow host's next input becomes ready; the index is the host.
     Inbox,
-    /// Something rare with its own function; the index is its place in the list of chores.
+    /// An infrequent event with its own callback; the index is the callback's slot.
     Callback,
 };
 
-/// One moment of the future. `detail` tells an outdated moment from a valid one, or says more.
+/// An event scheduled in virtual time. `detail` identifies stale events or carries kind-specific
+/// data.
 struct ScheduledEvent {
     base::Instant at{};
     std::uint64_t sequence = 0;
@@ -35,34 +36,33 @@ struct ScheduledEvent {
     std::uint32_t detail = 0;
 };
 
-/// The queue of a simulation: moments in order of time, and of planning where times are equal, so
-/// that a run can be repeated. The next few stand in order, so that what they are about can be
-/// fetched from memory in time; the others in a heap of four children a parent over plain 32 byte
-/// values: half the levels of a binary heap, and the children share two cache lines. Nothing is
-/// ever removed from the middle: whoever planned a moment that no longer counts recognises it when
-/// it comes.
+/// The simulation's event queue. Events are ordered by time and then by insertion order, so runs
+/// are reproducible. The next few events are kept in a sorted array so that their targets can be
+/// prefetched. The rest are 32-byte values in a 4-ary heap, which has half the depth of a binary
+/// heap and fits the children in two cache lines. Events are never canceled; their handlers detect
+/// and ignore stale ones.
 class Scheduler {
 public:
-    /// Returns the sequence number of the moment.
+    /// Schedules an event and returns its sequence number.
     std::uint64_t schedule(base::Instant at, ScheduledKind kind, std::uint32_t index,
                            std::uint32_t detail = 0);
 
     bool empty() const { return m_sortedCount == 0; }
     std::size_t size() const { return m_sortedCount + m_heap.size(); }
-    /// Only when not empty.
+    /// Returns the earliest event. The queue must not be empty.
     const ScheduledEvent& first() const { return m_next[0]; }
-    /// The next ones in order, as far as known: at most kAhead, and the first whenever there is
-    /// one.
+    /// Returns up to kLookahead of the next events, in order. The result is empty only if the queue
+    /// is.
     std::span<const ScheduledEvent> upcoming() const { return {m_next.data(), m_sortedCount}; }
     static constexpr std::size_t kLookahead = 8;
-    /// Removes the first moment; only when not empty.
+    /// Removes and returns the earliest event. The queue must not be empty.
     ScheduledEvent take();
 
 private:
     void push(const ScheduledEvent& event);
     ScheduledEvent pop();
 
-    /// Sooner than all in the heap.
+    /// Sorted events that precede every event in the heap.
     std::array<ScheduledEvent, kLookahead> m_next;
     std::size_t m_sortedCount = 0;
     std::vector<ScheduledEvent> m_heap;

@@ -11,30 +11,32 @@
 
 namespace swimscope::sim {
 
-/// How long after a host's end each other host declared it dead.
+/// The time from a host's termination until one observer declared it dead.
 struct Detection {
     HostId dead = kNoHost;
     HostId observer = kNoHost;
     base::Duration delay{};
 };
 
-/// Figures of a run, gathered from what the nodes report.
+/// Statistics of a run, collected from node events.
 class Statistics {
 public:
     void handleEvent(const GroundTruth& truth, HostId observer, base::Instant now,
                      const swim::Event& event);
-    /// Forgets everything, for a measurement that starts after a preparation.
+    /// Resets all statistics, for measurements that start after a warm-up.
     void clear() { *this = Statistics{}; }
 
-    /// Deaths of hosts whose process had ended, as each observer learned of them.
+    /// Returns one record for each observer that declared a terminated host dead.
     const std::vector<Detection>& detections() const { return m_detections; }
-    /// The share `quantile` (0 to 1) of detections took at most this long; nothing without any.
+    /// Returns the given quantile (0 to 1) of the detection times, or nullopt if there are none.
     std::optional<base::Duration> detectionQuantile(double quantile) const;
-    /// Deaths declared although the process ran: slow, stopped or cut off hosts included.
+    /// Returns how often a running host was declared dead, including slow, paused and isolated
+    /// hosts.
     std::uint64_t falseDeaths() const { return m_falseDeaths; }
-    /// Those of them about hosts to which, and to whose links, nothing was ever done.
+    /// Returns the number of false deaths of hosts that no host or link fault has affected.
     std::uint64_t falseDeathsOfHealthy() const { return m_falseDeathsOfHealthy; }
-    /// Those of them that a host declared by itself, not at second hand.
+    /// Returns the number of false deaths that an observer declared itself instead of learning
+    /// through gossip.
     std::uint64_t directFalseDeaths() const { return m_directFalseDeaths; }
     std::uint64_t suspicions() const { return m_suspicions; }
     std::uint64_t refutations() const { return m_refutations; }
@@ -48,7 +50,7 @@ private:
     std::uint64_t m_refutations = 0;
 };
 
-/// What the cluster carried.
+/// Network traffic counters of a cluster.
 struct Traffic {
     std::uint64_t datagrams = 0;
     std::uint64_t datagramBytes = 0;

@@ -13,8 +13,8 @@ std::uint64_t mix(std::uint64_t state, std::uint64_t word) {
     return state ^ (state >> 32);
 }
 
-/// At most eight bytes as a number, the same on every byte order. Whole words, and the four bytes
-/// of an address, cost one instruction.
+/// Reads up to eight bytes as a little-endian number. Full words and four-byte addresses take a
+/// single load.
 std::uint64_t littleEndian(const std::uint8_t* data, std::size_t size) {
     std::uint64_t word = 0;
     if constexpr (std::endian::native == std::endian::little) {
@@ -41,8 +41,8 @@ std::uint64_t mixBytes(std::uint64_t state, const std::uint8_t* data, std::size_
     return mix(mix(state, littleEndian(data + i, size - i)), size);
 }
 
-/// Feeds the fields of events; one overload a kind, each with a number of its own that never
-/// changes.
+/// Hashes the fields of events. Each event type has its own overload and a tag number that must
+/// never change.
 class EventHasher {
 public:
     explicit EventHasher(std::uint64_t state) : m_state(state) {}

@@ -11,18 +11,18 @@
 
 namespace swimscope::sim {
 
-/// The same 64 bits for the same text on every compiler, library and byte order.
+/// Returns a 64-bit hash that is identical across compilers, standard libraries and byte orders.
 std::uint64_t stableHash(base::BytesView bytes);
 std::uint64_t stableHash(std::string_view text);
 
-/// A fingerprint of everything that the nodes of a run reported: instant, observer, kind and fields
-/// of every event, in order. Independent of pointers, build type and compiler. Sentences for people
-/// are left out, so that better words do not change it.
+/// A hash of all node events of a run, in order, covering the time, observer, kind and fields of
+/// each. It does not depend on pointers, build type or compiler. Human-readable text is excluded so
+/// that rewording does not change the hash.
 class TraceHash {
 public:
     void add(base::Instant instant, HostId observer, const swim::Event& event);
     std::uint64_t value() const { return m_state; }
-    /// Events added so far.
+    /// Returns the number of events added so far.
     std::uint64_t events() const { return m_events; }
 
 private:

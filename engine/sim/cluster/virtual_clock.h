@@ -10,28 +10,28 @@
 
 namespace swimscope::sim {
 
-/// The time of a simulation, which begins at 0: it is that of the last moment that has come. What
-/// is to come stands in the Scheduler.
+/// The virtual time of a simulation. It starts at 0 and advances to the time of each event taken
+/// from the Scheduler.
 class VirtualClock {
 public:
     base::Instant now() const { return m_now; }
-    /// Moments that have come.
+    /// Returns the number of events processed so far.
     std::uint64_t steps() const { return m_steps; }
     Scheduler& scheduler() { return m_scheduler; }
     const Scheduler& scheduler() const { return m_scheduler; }
-    /// When the next moment comes; nothing when none ever will.
+    /// Returns the time of the next event, or nullopt if none is scheduled.
     std::optional<base::Instant> next() const {
         return m_scheduler.empty() ? std::nullopt : std::optional(m_scheduler.first().at);
     }
 
-    /// Its time is now the time; only when there is one.
+    /// Removes the next event and advances the clock to its time. An event must be scheduled.
     ScheduledEvent take();
-    /// Nothing happens until then.
+    /// Advances the clock without processing events.
     void skipTo(base::Instant when) { m_now = std::max(m_now, when); }
 
-    /// Calls `what` when the time has come, which is now at the earliest.
+    /// Schedules `callback` for `when`, or for now if `when` is in the past.
     void at(base::Instant when, std::function<void()> callback);
-    /// What a moment of the kind Chore is about.
+    /// Runs and releases the callback of a scheduled Callback event.
     void runCallback(std::uint32_t slot);
 
 private:

@@ -9,7 +9,8 @@ namespace swimscope::sim {
 
 namespace {
 
-/// Whoever hears less than half of the others both ways is cut off. Of very many, some are asked.
+/// A host is isolated if it has two-way connectivity with fewer than half of its peers. Large
+/// clusters are sampled.
 bool isIsolated(const LabWorld& world, HostId host) {
     constexpr std::size_t kMaxSamples = 128;
     const Network& network = world.network();

@@ -11,16 +11,17 @@ namespace swimscope::sim {
 
 class LabWorld;
 
-/// How things stand with a host, whatever anybody believes.
+/// The actual status of a host, regardless of what the nodes report.
 enum class HostStatus : std::uint8_t { NotStarted, Running, Killed, Paused, Slow, Left, Isolated };
 
-/// A program from outside is taken to run.
+/// Returns the actual status of a host. External nodes are assumed to be running.
 HostStatus hostStatus(const LabWorld& world, HostId host);
 
-/// Whom a row with this name and address is about; kNoHost for strangers. Two hosts may go by one
-/// name, and then only the address tells them apart.
+/// Returns the host that a member list entry refers to, or kNoHost if it is unknown. The address
+/// distinguishes hosts that share a name.
 HostId resolveHost(const LabWorld& world, std::string_view name, const base::Endpoint& address);
-/// The row about a host in a node's table; swim::MemberTable::kNone when it lists none.
+/// Returns the slot of a host in a node's member table, or swim::MemberTable::kNone if it is not
+/// listed.
 swim::Slot findSlot(const LabWorld& world, const swim::MemberTable& table, HostId host);
 
 }  // namespace swimscope::sim

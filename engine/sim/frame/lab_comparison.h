@@ -11,23 +11,23 @@
 #include "engine/base/time.h"
 #include "engine/sim/ids.h"
 
-/// Two runs side by side, as immutable values.
+/// Immutable values that describe two runs being compared.
 namespace swimscope::sim {
 
-/// How far a run had got at one time. Counts are those since its start, so that a rate between any
-/// two points is exact however many lay between them.
+/// Counters of a run at one point in time. They are cumulative, so the rate between any two points
+/// is exact.
 struct CurvePoint {
     base::Instant at{};
     std::uint64_t falseDeaths = 0;
-    /// Those of them about nodes to which nothing was ever done.
+    /// False deaths of nodes that no fault has affected.
     std::uint64_t falseDeathsOfHealthy = 0;
     std::uint64_t suspicions = 0;
     std::uint64_t refutations = 0;
     std::uint64_t datagrams = 0;
     std::uint64_t bytes = 0;
-    /// Integral over time of the number of processes, in seconds.
+    /// Number of running processes integrated over time, in seconds.
     double nodeSeconds = 0;
-    /// Lowest and highest mean health score since the point before.
+    /// Minimum and maximum of the mean health score since the previous point.
     double healthLow = 0;
     double healthHigh = 0;
 
@@ -35,18 +35,19 @@ struct CurvePoint {
 };
 using Curve = std::vector<CurvePoint>;
 
-/// How the others found out about a node whose process was killed.
+/// How the cluster detected that a node was killed.
 struct KillDetection {
     HostId host = kNoHost;
     base::Instant killed{};
-    /// After the kill: the first suspicion, the first and so far last to hold it dead.
+    /// Time from the kill to the first suspicion, the first declaration of death, and the latest
+    /// one so far.
     std::optional<base::Duration> suspected;
     std::optional<base::Duration> firstDead;
     std::optional<base::Duration> lastDead;
-    /// How many hold it dead, and of how many others that ran.
+    /// Number of peers that marked the node dead, and number of peers that were running.
     std::uint32_t detectedBy = 0;
     std::uint32_t peerCount = 0;
-    /// It runs again: nothing more is found out.
+    /// True once the node has restarted, which ends the tracking.
     bool restarted = false;
 
     bool operator==(const KillDetection&) const = default;
@@ -65,23 +66,24 @@ struct OptionDifference {
     bool operator==(const OptionDifference&) const = default;
 };
 
-/// The present run and a rival of the same script and seed, to which the same is done at the same
-/// times.
+/// Compares the current run with a variant that has the same script, seed and actions but different
+/// options.
 struct LabComparison {
-    /// Grows with every change.
+    /// Increases with every change.
     std::uint64_t revision = 0;
-    /// As they were asked for.
+    /// The options as requested.
     std::vector<std::pair<std::string, std::string>> options;
-    /// What is really different.
+    /// The options whose values actually differ.
     std::vector<OptionDifference> differences;
     ComparisonSide baseline;
     ComparisonSide variant;
     std::size_t nodes = 0;
-    /// So much virtual time the rival has yet to make up.
+    /// Virtual time by which the variant lags behind the current run.
     base::Duration lag{};
-    /// Messages that were dropped or delayed by hand: those of the rival are others.
+    /// Number of manual packet drops and delays that were not applied to the variant, because its
+    /// packets differ.
     std::size_t skippedPacketActions = 0;
-    /// What could not be done to the rival.
+    /// Errors from actions that could not be applied to the variant.
     std::vector<base::Phrase> problems;
 };
 

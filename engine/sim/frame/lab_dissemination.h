@@ -12,12 +12,12 @@
 #include "engine/sim/frame/mark.h"
 #include "engine/sim/ids.h"
 
-/// How one update spread, as immutable values.
+/// Immutable values that describe how one update spread.
 namespace swimscope::sim {
 
 enum class UpdateKind : std::uint8_t { Alive, Suspect, Dead, Left, Text, Meta };
 
-/// So long after the update began so many of the nodes that ran then knew it.
+/// The number of informed and running nodes at a given time after the update started.
 struct CoverageSample {
     base::Duration elapsed{};
     std::uint32_t informed = 0;
@@ -29,56 +29,57 @@ struct CoverageSample {
     bool operator==(const CoverageSample&) const = default;
 };
 
-/// What the logistic curve of a dissemination is made from, and what it says.
+/// Parameters and predictions of the logistic dissemination model.
 struct SpreadTheory {
     std::size_t members = 0;
     double fanOut = 0;
     base::Duration interval{};
-    /// Of one datagram, from 0 to 1.
+    /// Packet loss probability, from 0 to 1.
     double loss = 0;
-    /// How often one node retells one update.
+    /// Number of times each node transmits an update.
     std::uint32_t retransmitLimit = 0;
     base::Duration timeToHalf{};
     base::Duration timeTo99Percent{};
-    /// Seconds and the share that knows.
+    /// Pairs of elapsed seconds and informed fraction.
     std::vector<std::pair<double, double>> curve;
 };
 
 struct LabDissemination {
-    /// Grows with every change.
+    /// Increases with every change.
     std::uint64_t revision = 0;
     Mark mark;
     UpdateKind kind = UpdateKind::Text;
-    /// Whom it is about; kNoHost for a text. And who knew it first.
+    /// The node that the update is about (kNoHost for a user message), and the node where it
+    /// originated.
     HostId subject = kNoHost;
     HostId origin = kNoHost;
     std::uint32_t incarnation = 0;
     std::string text;
 
-    /// Its beginning is still being looked for: how far that is, from 0 to 1.
+    /// Progress from 0 to 1 while searching for the start of the update; nullopt afterward.
     std::optional<double> searchProgress;
-    /// On the present branch nothing began at that mark that could be followed.
+    /// True if no trackable update starts at the mark on the current branch.
     bool notFound = false;
-    /// It is followed no further: all know it, or it has had its time.
+    /// True once the tracking time has expired.
     bool finished = false;
     base::Instant startedAt{};
-    /// Up to here.
+    /// Time up to which the update has been tracked.
     base::Instant until{};
 
-    /// Steps, oldest first; the share holds until the next one.
+    /// Coverage samples, oldest first. Each value holds until the next sample.
     std::shared_ptr<const std::vector<CoverageSample>> samples;
     std::uint32_t informed = 0;
     std::uint32_t members = 0;
-    /// Those that know it, by number.
+    /// Hosts that have the update, sorted by ID.
     std::shared_ptr<const std::vector<HostId>> informedHosts;
-    /// Of those that do not know it: how many have newer news of the same node instead.
+    /// Number of hosts that missed the update but have a newer one about the same node.
     std::uint32_t supersededCount = 0;
-    /// When half, 99 of 100 and all of them knew.
+    /// Time until 50%, 99% and 100% of the nodes had the update.
     std::optional<base::Duration> timeToHalf;
     std::optional<base::Duration> timeTo99Percent;
     std::optional<base::Duration> timeToAll;
-    /// How often it was told in a datagram, probes that carried it included; not counted where
-    /// datagrams are encrypted.
+    /// Number of UDP packets that carried the update, including piggybacked on probes. Unset if
+    /// packets are encrypted.
     std::optional<std::uint64_t> transmissions;
     SpreadTheory theory;
 };

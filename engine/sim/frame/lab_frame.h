@@ -30,7 +30,7 @@
 #include "engine/sim/tracking/run_log.h"
 #include "engine/swim/member.h"
 
-/// What there is to see of a lab, as immutable values.
+/// Immutable snapshots of a lab for display.
 namespace swimscope::sim {
 
 struct LabIdentity {
@@ -40,36 +40,37 @@ struct LabIdentity {
 struct LabNode {
     HostId id = kNoHost;
     HostStatus truth = HostStatus::NotStarted;
-    /// Somebody else's program, which can be looked at and cut off, but not stopped.
+    /// True for an external node, which the lab can observe and disconnect but not stop.
     bool external = false;
-    /// What the viewpoint believes; nothing when it has never heard of it. From everybody's view:
-    /// the verdict of `common`.
+    /// State reported by the viewpoint node, or nullopt if it does not list this node. In the
+    /// combined view, it is derived from `verdict`.
     std::optional<swim::State> reportedState;
-    /// What the running nodes say of it together, by the rule of every other table.
+    /// Verdict over the member views of all running nodes, computed as for a real cluster.
     diagnosis::NodeVerdict verdict;
-    /// As the viewpoint knows it; from everybody's view, its own.
+    /// Incarnation known to the viewpoint node. In the combined view, the node's own incarnation.
     std::uint32_t incarnation = 0;
-    /// Its own health score and clock.
+    /// The node's own health score and probe timers.
     std::uint32_t health = 0;
     std::optional<base::Instant> periodStart;
     std::optional<base::Instant> nextProbe;
-    /// Whom it probes just now.
+    /// The node currently being probed, or kNoHost.
     HostId probeTarget = kNoHost;
     base::Instant probeDeadline{};
     LabKeys keys;
-    /// The viewpoint's; from everybody's view, the one that ends first.
+    /// The viewpoint node's suspicion of this node. In the combined view, the suspicion that
+    /// expires first.
     std::optional<LabSuspicion> suspicion;
-    /// How many nodes suspect it, hold it dead, hold it for left; by swim::State.
+    /// Number of nodes that report this node as suspect, dead or left, indexed by swim::State.
     std::array<std::uint32_t, 4> stateCounts{};
 };
-/// One message of a datagram, taken apart.
+/// One decoded message of a packet.
 struct DecodedMessage {
     base::Phrase kind;
     std::vector<std::pair<base::Phrase, base::Phrase>> fields;
 };
 struct LabInspection {
     std::uint64_t serial = 0;
-    /// It was not in the air any more.
+    /// True if the packet was no longer in flight.
     bool notInFlight = false;
     LabMessage message;
     std::vector<DecodedMessage> parts;
@@ -77,30 +78,32 @@ struct LabInspection {
 struct LabReportedState {
     HostId observer = kNoHost;
     HostId subject = kNoHost;
-    /// Nothing: the observer has forgotten the subject and lists it no more.
+    /// The reported state, or nullopt if the observer has reaped the subject.
     std::optional<swim::State> state = swim::State::Suspect;
 
     bool operator==(const LabReportedState&) const = default;
 };
-/// Programs from outside, as the lab finds them by asking them itself.
+/// Information about external nodes, obtained by polling them.
 struct LabExternalNodes {
-    /// Whose tables were read lately, and when each answered.
+    /// External nodes that were polled recently, with the time of each response.
     std::map<HostId, base::Instant> lastPolled;
-    /// What these hold for anything but alive, by observer.
+    /// The non-alive states that these nodes report, ordered by observer.
     std::vector<LabReportedState> reportedStates;
-    /// Whether those on different computers reach each other; empty while nobody knows.
+    /// Describes whether external nodes on different hosts can reach each other. Empty while
+    /// unknown.
     base::Phrase reachability;
-    /// They do not, although the lab reaches them: the network keeps them apart.
+    /// True if the lab can reach the external nodes but the network keeps them from reaching each
+    /// other.
     bool separated = false;
 
     bool operator==(const LabExternalNodes&) const = default;
 };
-/// Something that a node did, and why.
+/// A protocol decision of a node, with its explanation.
 struct LabDecision {
     base::Instant at{};
     HostId observer = kNoHost;
     Explanation explanation;
-    /// Whom it is about besides the observer; kNoHost for nobody else.
+    /// Up to two other hosts that the decision concerns. Unused entries are kNoHost.
     std::array<HostId, 2> subjects{};
 };
 struct LabBranch {
@@ -115,68 +118,71 @@ struct LabBranch {
 using LabOptions = std::vector<std::pair<std::string, std::string>>;
 
 struct LabFrame {
-    /// Grows with every frame.
+    /// Increases with every frame.
     std::uint64_t number = 0;
-    /// Real sockets on loopback in wall time: nothing can be rewound, stepped or slowed, and nodes
-    /// from outside may join. Else a simulation, which touches no network.
+    /// True for a live lab, which uses real loopback sockets and real time. It accepts external
+    /// nodes but cannot be rewound, stepped or slowed. False for a simulation, which uses no
+    /// network.
     bool live = false;
     base::Instant now{};
     std::uint64_t steps = 0;
     std::uint64_t hash = 0;
     bool running = false;
     double speed = 1;
-    /// The machine is too slow for that speed: virtual seconds per second that it makes.
+    /// Actual speed in virtual seconds per real second. Set only if this host cannot sustain
+    /// `speed`.
     std::optional<double> achievedSpeed;
-    /// From 0 to 1 while a place is being sought.
+    /// Progress from 0 to 1 while a seek is running.
     std::optional<double> seekProgress;
     HostId viewpoint = kNoHost;
     BranchId branch = kNoBranch;
     bool canUndo = false;
     bool canRedo = false;
-    /// Of the present branch: the furthest time that is known.
+    /// The furthest time simulated on the current branch.
     base::Instant end{};
 
     std::vector<LabNode> nodes;
-    /// By node, in the same order. Changes only when a node comes or moves.
+    /// Names and addresses, in the same order as `nodes`. Replaced only when a node is added or
+    /// changes its address.
     std::shared_ptr<const std::vector<LabIdentity>> identities;
     std::vector<LabMessage> messages;
-    /// The last datagrams that were sent, landed or not, oldest first: most land between two
-    /// frames.
+    /// Recently sent UDP packets, oldest first. Includes delivered ones, because most arrive
+    /// between two frames.
     std::vector<LabMessage> recent;
-    /// The last ones that were lost or dropped, likewise.
+    /// Recently lost or dropped packets, oldest first.
     std::vector<LabMessage> lost;
-    /// Messages that had no room.
+    /// Number of messages omitted because of the size limit.
     std::size_t omittedMessages = 0;
-    /// Everything that somebody believes and that is not alive; shared while nothing changes.
+    /// All reported states other than alive. Shared between frames while unchanged.
     std::shared_ptr<const std::vector<LabReportedState>> reportedStates;
     bool statesTruncated = false;
-    /// Never null; shared while nothing changes.
+    /// Never null. Shared between frames while unchanged.
     std::shared_ptr<const LabLinks> links = std::make_shared<const LabLinks>();
     KindCounts counts;
     Traffic traffic;
     std::uint64_t falseDeaths = 0;
     std::uint64_t suspicions = 0;
     std::uint64_t refutations = 0;
-    /// Of the present branch, those of a known future included.
+    /// Marks on the current branch, including those after the current position.
     std::shared_ptr<const std::vector<Mark>> marks;
     std::shared_ptr<const std::vector<LabBranch>> branches;
     std::shared_ptr<const LabInspection> inspection;
-    /// The last things that the viewpoint did, oldest first.
+    /// Recent decisions of the viewpoint node, oldest first.
     std::shared_ptr<const std::vector<LabDecision>> decisions;
-    /// Title, captions, questions and claims with their times.
+    /// The script, with its title and its timed captions, questions and assertions.
     std::shared_ptr<const Script> script;
-    /// What the script asks people to do at its end has been done.
+    /// True once the user has completed the script's final task.
     bool taskDone = false;
-    /// Every node's options by the names that scripts use, with their values.
+    /// The default node options as script option names and values.
     std::shared_ptr<const LabOptions> options;
-    /// Both null in a simulation; shared while nothing changes.
+    /// Both are null in a simulation, and are shared between frames while unchanged.
     std::shared_ptr<const LabJoinInfo> joinInfo;
     std::shared_ptr<const LabExternalNodes> externalNodes;
-    /// Null unless one was asked for.
+    /// Each is null unless it was requested.
     std::shared_ptr<const LabComparison> comparison;
     std::shared_ptr<const LabDissemination> dissemination;
     std::shared_ptr<const MessageTrace> trace;
-    /// Claims that did not hold, faults and interventions that could not be done.
+    /// Failed assertions, and faults and actions that could not be applied.
     std::vector<base::Phrase> problems;
 };
 

@@ -7,23 +7,24 @@
 
 namespace swimscope::sim {
 
-/// A program that joins a lab, to be copied and started wherever the lab can be reached.
+/// An example program that joins a lab. It can be copied to any host that can reach the lab.
 struct ExampleProgram {
-    /// "Python"; of a program that is a command, its name: "Serf".
+    /// The language, such as "Python", or the product name for a command line, such as "Serf".
     std::string language;
-    /// What to save the text as; empty for a command line.
+    /// Suggested file name; empty for a command line.
     std::string file;
     std::string text;
 };
 
-/// How programs from outside join a live lab. Stays as it is while the lab runs.
+/// Information that external nodes need to join a live lab. It does not change while the lab runs.
 struct LabJoinInfo {
-    /// Of its first node.
+    /// Address of the lab's first node.
     base::Endpoint address;
     std::string label;
-    /// Whoever is in the network of that address can join; else programs on this computer alone.
+    /// True if other hosts on the address's network can join. Otherwise only programs on this host
+    /// can.
     bool openToNetwork = false;
-    /// None where a key is needed.
+    /// Empty if the lab requires an encryption key.
     std::vector<ExampleProgram> programs;
 };
 

@@ -8,24 +8,24 @@
 
 namespace swimscope::sim {
 
-/// The gossip keys of a node, by their numbers in the cluster. Both empty: it does not run, does
-/// not encrypt, or is somebody else's program.
+/// The gossip keys of a node, identified by cluster-wide key numbers. Empty if the node is not
+/// running, does not encrypt, or is external.
 struct LabKeys {
-    /// 0 for none.
+    /// Number of the primary key, or 0 if there is none.
     std::uint32_t primary = 0;
-    /// Ascending; the one it writes with is among them.
+    /// Numbers of all installed keys in ascending order, including the primary key.
     std::vector<std::uint32_t> installed;
 
     bool operator==(const LabKeys&) const = default;
 };
 
-/// Numbers keys in the order in which they came into a cluster, from 1 on. A number is never given
-/// again, and says nothing about the key.
+/// Numbers keys from 1 in the order in which they appear in a cluster. Numbers are never reused and
+/// reveal nothing about the keys.
 class KeyNumbers {
 public:
-    /// Keys that are new get the next numbers, in the order of the ring.
+    /// Returns the numbers of a keyring's keys. New keys are numbered in keyring order.
     LabKeys assignNumbers(const wire::Keyring& ring);
-    /// Keys that only the other one knows get the next numbers, in its order.
+    /// Numbers the keys that only `other` has, in the same order.
     void merge(const KeyNumbers& other);
 
 private:

@@ -10,26 +10,27 @@
 
 namespace swimscope::sim {
 
-/// What lies between the nodes of a lab and was not there at the start: what Heal takes away.
+/// Changes to the lab's network since the start of the run, which Heal would undo.
 struct LabLinks {
     struct Cut {
         HostId from = kNoHost;
         HostId to = kNoHost;
-        /// Only from `from` to `to`; else nothing passes either way, and `from` is the lower.
+        /// True if only traffic from `from` to `to` is dropped. Otherwise both directions are cut
+        /// and `from` is the lower ID.
         bool oneWay = false;
 
         bool operator==(const Cut&) const = default;
     };
 
-    /// Those one way and those both ways, each pair once, kMaxCuts at most.
+    /// One-way and two-way cuts, with each pair listed once. Limited to kMaxCuts entries.
     std::vector<Cut> cuts;
-    /// All there are.
+    /// Total number of cuts, including those beyond the limit.
     std::size_t cutCount = 0;
-    /// The sides of a partition by the index of a node; empty without one.
+    /// Partition group of each node, by node index. Empty if there is no partition.
     std::vector<std::uint32_t> groups;
-    /// What every link is, where that is another than at the start.
+    /// Default link settings, if changed since the run started.
     std::optional<Link> defaultLink;
-    /// What all links of a node are, and those of a pair.
+    /// Link settings for individual hosts and pairs that differ from the default.
     std::vector<std::pair<HostId, Link>> hostLinks;
     std::vector<std::pair<Network::Pair, Link>> pairLinks;
 
@@ -37,13 +38,13 @@ struct LabLinks {
 
     bool isUnchanged() const;
     bool isCut(HostId from, HostId to) const;
-    /// Null for a node whose links are as all are.
+    /// Returns the host's link settings, or null if it uses the default.
     const Link* findHostLink(HostId host) const;
 
     bool operator==(const LabLinks&) const = default;
 };
 
-/// Of the first `hosts` hosts.
+/// Collects the network changes for a cluster of `hosts` hosts.
 LabLinks collectLinkChanges(const Network& network, const Link& initialLink, std::size_t hosts);
 
 }  // namespace swimscope::sim

@@ -6,20 +6,21 @@
 
 namespace swimscope::sim {
 
-/// One node's suspicion of another, as there is to see of it.
+/// The state of one node's suspicion timer for another node.
 struct LabSuspicion {
     base::Instant since{};
-    /// When it ends in death if nothing happens.
+    /// Time at which the suspect is declared dead unless it refutes.
     base::Instant deadline{};
     std::uint32_t confirmations = 0;
-    /// Further accusers that would shorten it.
+    /// Number of confirmations that reduce the timeout to its minimum.
     std::uint32_t expected = 0;
-    /// How long it takes when as many accuse as count, and when nobody else does.
+    /// The timeout with all expected confirmations, and with none.
     base::Duration minTimeout{};
     base::Duration maxTimeout{};
 };
 
-/// When it would end in death if it had so many further accusers, the last of them at `now`.
+/// Returns the deadline that the suspicion would have with this many confirmations, if the last one
+/// arrived at `now`.
 base::Instant deadlineWith(const LabSuspicion& suspicion, std::uint32_t confirmations,
                            base::Instant now);
 

@@ -7,34 +7,35 @@
 
 namespace swimscope::sim {
 
-/// What stands on the time line of a run.
+/// The kind of a mark on a run's timeline.
 enum class MarkKind : std::uint8_t {
-    /// Its process began.
+    /// The host's process started.
     Started,
     Killed,
-    /// It was told to leave.
+    /// The host received a leave command.
     Leaving,
-    /// Stopped, resumed, slowed, cut: any other fault. kNoHost when it is about many.
+    /// Any other fault, such as a pause, resume, delay or cut. The host is kNoHost if several are
+    /// affected.
     OtherFault,
-    /// The first to suspect it, after nobody did.
+    /// The first suspicion of a host that no node suspected before.
     Suspected,
-    /// The first to take a suspicion back.
+    /// The first node cleared its suspicion of the host.
     Refuted,
-    /// The first to declare it dead.
+    /// The first node declared the host dead.
     Died,
-    /// The first to learn that it left.
+    /// The first node marked the host as left.
     Left,
-    /// A message was dropped or delayed by hand.
+    /// The user dropped or delayed a message.
     Message,
 };
 
 struct Mark {
     base::Instant at{};
-    /// Events handled by then.
+    /// Number of events processed at that time.
     std::uint64_t steps = 0;
     MarkKind kind = MarkKind::OtherFault;
     HostId host = kNoHost;
-    /// Who said so; kNoHost for what was done from outside.
+    /// The node that reported the change, or kNoHost for faults and user actions.
     HostId observer = kNoHost;
 
     bool operator==(const Mark&) const = default;

@@ -11,20 +11,20 @@
 #include "engine/sim/network/packet_pool.h"
 #include "engine/swim/member.h"
 
-/// Everything that was said and believed about one node within a window of a run, as immutable
-/// values.
+/// Immutable values that describe the messages and reported states concerning one node within a
+/// time window.
 namespace swimscope::sim {
 
 struct TraceWindow {
     base::Instant from{};
     base::Instant to{};
-    /// About whom.
+    /// The host being traced.
     HostId subject = kNoHost;
 
     bool operator==(const TraceWindow&) const = default;
 };
 
-/// What a message says of the subject.
+/// The subject's state as carried in a message.
 struct TraceUpdate {
     swim::State state = swim::State::Alive;
     std::uint32_t incarnation = 0;
@@ -33,39 +33,40 @@ struct TraceUpdate {
 };
 
 struct TraceMessage {
-    /// 0 for a piece of a stream, and for what never got into the air.
+    /// 0 for a TCP segment or for a packet dropped at send time.
     std::uint64_t serial = 0;
-    /// Of a datagram with news behind a ping or an ack: that of the ping or the ack.
+    /// A ping or ack with piggybacked gossip counts as a ping or ack.
     MessageKind kind = MessageKind::Opaque;
     HostId from = kNoHost;
     HostId to = kNoHost;
     base::Instant sent{};
-    /// Planned, where it is later than what is known of the run; nothing for what was lost before
-    /// it got into the air. What was lost later, was lost then.
+    /// Arrival time, or the time of loss for a packet lost in flight. It is only the scheduled time
+    /// if it lies beyond the simulated part of the run. Unset for a packet dropped at send time.
     std::optional<base::Instant> arrival;
     bool lost = false;
     std::uint32_t size = 0;
-    /// The sequence number of a probe and of its answers; each prober has its own.
+    /// Sequence number of a probe and its replies. Each probing node has its own sequence.
     std::uint32_t probeSeqNo = 0;
-    /// It is part of the subject's being probed.
+    /// True if the message is part of a probe of the subject.
     bool aboutSubject = false;
     std::optional<TraceUpdate> update;
 
     bool operator==(const TraceMessage&) const = default;
 };
 
-/// From then on. Every host has one at the beginning of the window.
+/// The state that an observer reports for the subject from `at` on. Every host has an entry at the
+/// start of the window.
 struct TraceStateChange {
     base::Instant at{};
     HostId observer = kNoHost;
-    /// Nothing: it does not run or has never heard of the subject.
+    /// Unset if the observer is not running or does not list the subject.
     std::optional<swim::State> state;
     std::uint32_t incarnation = 0;
 
     bool operator==(const TraceStateChange&) const = default;
 };
 
-/// The same about how things really stood with a host.
+/// The actual status of a host from `at` on. Every host has an entry at the start of the window.
 struct TraceStatusChange {
     base::Instant at{};
     HostId host = kNoHost;
@@ -75,18 +76,21 @@ struct TraceStatusChange {
 };
 
 struct MessageTrace {
-    /// Grows with every change.
+    /// Increases with every change.
     std::uint64_t revision = 0;
     TraceWindow window;
-    /// What is known ends here, or at the window's end.
+    /// End of the traced range: the end of the window or of the simulated run, whichever is
+    /// earlier.
     base::Instant until{};
-    /// It is still being made: how far that is, from 0 to 1. Nothing else is said until then.
+    /// Progress from 0 to 1 while the trace is being built. The results below are empty until it is
+    /// complete.
     std::optional<double> progress;
-    /// By the time of sending.
+    /// Sorted by send time.
     std::vector<TraceMessage> messages;
-    /// Messages that had no room; those that are about the subject have room first.
+    /// Number of messages omitted because of the size limit. Messages about the subject have
+    /// priority.
     std::size_t omittedMessages = 0;
-    /// By time.
+    /// Both are sorted by time.
     std::vector<TraceStateChange> stateChanges;
     std::vector<TraceStatusChange> statusChanges;
 };

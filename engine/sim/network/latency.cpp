@@ -40,7 +40,7 @@ base::Duration Latency::draw(base::Random& random) const {
             const std::int64_t exponent = drawNormal(random) *
                                           static_cast<std::int64_t>(m_sigmaPercent) / 100 * 94548 /
                                           65536;
-            // In units of 1024 ns the product stays far from the end of 64 bits.
+            // Working in units of 1024 ns keeps the product well within 64 bits.
             const auto median = static_cast<std::uint64_t>(m_low.count());
             const std::uint64_t factor = powerOfTwo(exponent);
             const std::uint64_t drawn = (median >> 10) * factor / 64;
@@ -65,7 +65,8 @@ std::uint64_t powerOfTwo(std::int64_t exponent) {
     exponent = std::clamp<std::int64_t>(exponent, -16 * 65536, 16 * 65536);
     const std::int64_t whole = exponent >> 16;
     const auto part = static_cast<std::uint64_t>(exponent & 0xffff);
-    // 2^x on [0, 1) by its Taylor polynomial in x ln 2, good to about 1e-5; all in 1/65536.
+    // Approximate 2^x on [0, 1) with a Taylor polynomial in x ln 2, accurate to about 1e-5. All
+    // values are in units of 1/65536.
     const std::uint64_t y = part * 45426 / 65536;
     std::uint64_t term = 65536;
     std::uint64_t sum = term;

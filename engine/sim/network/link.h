@@ -5,32 +5,33 @@
 
 namespace swimscope::sim {
 
-/// How one direction between two hosts behaves. Shares are between 0 and 1. Datagrams suffer all of
-/// it; a stream hides loss behind its own sending again, so there a loss costs time only.
+/// Properties of one direction of a link between two hosts. Probabilities range from 0 to 1. All
+/// properties apply to UDP. TCP retransmits, so loss only delays it.
 struct Link {
     Latency latency =
         Latency::uniform(std::chrono::microseconds(200), std::chrono::milliseconds(1));
-    /// Share of packets that vanish.
+    /// Probability that a packet is lost.
     double loss = 0;
-    /// Share of datagrams that arrive twice.
+    /// Probability that a UDP packet is delivered twice.
     double duplicate = 0;
-    /// Share of datagrams that are held back by up to `reorderBy`, so that later ones pass them.
+    /// Probability that a UDP packet is delayed by up to `reorderBy`, so that later packets
+    /// overtake it.
     double reorder = 0;
     base::Duration reorderBy = std::chrono::milliseconds(20);
 
     bool operator==(const Link&) const = default;
 };
 
-/// True with the probability `share`; draws nothing for 0 and 1, so that a perfect link costs no
-/// random numbers.
+/// Returns true with the given probability. Probabilities of 0 and 1 consume no random number, so
+/// perfect links do not affect the random sequence.
 bool drawChance(double probability, base::Random& random);
 
-/// What becomes of one datagram.
+/// The result of sending one UDP packet over a link.
 struct PacketDelivery {
     bool lost = false;
     bool duplicated = false;
     base::Duration delay{};
-    /// Of the second copy.
+    /// Delay of the duplicate.
     base::Duration secondDelay{};
 };
 PacketDelivery drawDelivery(const Link& link, base::Random& random);

@@ -7,7 +7,7 @@ namespace swimscope::sim {
 
 namespace {
 
-/// The number of a usual address (see makeSimAddress).
+/// Inverse of makeSimAddress(). Returns nullopt for other addresses.
 std::optional<std::uint32_t> simAddressNumber(const base::Endpoint& address) {
     const base::BytesView bytes = address.ip.bytes();
     if (address.port != kSimPort || bytes.size() != 4 || bytes[0] != 10) {

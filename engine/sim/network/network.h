@@ -12,28 +12,30 @@
 
 namespace swimscope::sim {
 
-/// What a message travels in.
+/// The transport that carries a message: UDP or TCP.
 enum class Transport : std::uint8_t { Datagram, Stream };
 
-/// Who is where, and what lies between: addresses, links, cuts, partitions. Knows nothing of time
-/// or of bytes; the cluster asks it once for every packet.
+/// Network topology: addresses, links, cuts and partitions. It handles neither time nor payloads
+/// and is queried once per packet.
 class Network {
 public:
     explicit Network(Link defaultLink) : m_defaultLink(defaultLink) {}
 
-    /// A host, or a host's further life, is found at `address` from now on.
+    /// Assigns `address` to a host.
     void attach(HostId host, const base::Endpoint& address);
     void detach(const base::Endpoint& address);
-    /// The host at an address, kNoHost when there is none.
+    /// Returns the host at an address, or kNoHost if there is none.
     HostId at(const base::Endpoint& address) const;
 
-    /// The link of a packet: the one set for the pair, else for the sender, else for all.
+    /// Returns the link for a packet. A pair's link takes precedence over a host's link, which
+    /// takes precedence over the default.
     const Link& link(HostId from, HostId to) const;
     const Link& defaultLink() const { return m_defaultLink; }
     void setDefaultLink(Link link) { m_defaultLink = link; }
-    /// Every packet that the host sends or receives; towards another such host the slower counts.
+    /// Sets the link for all packets that the host sends or receives. If both hosts have one, the
+    /// slower link applies.
     void setHostLink(HostId host, Link link);
-    /// What setHostLink set, or the link everywhere.
+    /// Returns the link set with setHostLink(), or the default link.
     const Link& hostLink(HostId host) const {
         const auto found = m_hostLinks.find(host);
         return found == m_hostLinks.end() ? m_defaultLink : found->second;
@@ -42,35 +44,36 @@ public:
     void resetLinksOf(HostId host);
     void resetLinks();
 
-    /// Nothing passes from `from` to `to` any more.
+    /// Drops all traffic from `from` to `to`.
     void cut(HostId from, HostId to);
     void heal(HostId from, HostId to);
-    /// Hosts hear only their own group; hosts in no group form one more.
+    /// Restricts hosts to their own group. Unlisted hosts form one additional group.
     void partition(const std::vector<std::vector<HostId>>& groups);
-    /// Nothing that travels so passes between the two in either direction, or gets to or from
-    /// `one` when `other` is kNoHost, or anywhere when both are.
+    /// Blocks a transport in both directions between two hosts. If `other` is kNoHost, blocks it to
+    /// and from `host`. If both are kNoHost, blocks it everywhere.
     void block(Transport transport, HostId host, HostId other, bool on);
-    /// The sender's own system refuses what it sends, and says so.
+    /// Makes the sender's operating system reject all outgoing traffic with an error.
     void setSendRejected(HostId sender, bool on);
     bool isSendRejected(HostId sender) const {
         return !m_rejectedSenders.empty() && m_rejectedSenders.contains(sender);
     }
-    /// No cut, no partition and no block is left; links stay.
+    /// Removes all cuts, partitions and blocks. Link settings are unchanged.
     void healAll();
 
     using Pair = std::pair<HostId, HostId>;
-    /// From whom to whom nothing passes, a partition aside.
+    /// Returns the cut links as (from, to) pairs, not including partitions.
     const std::set<Pair>& cuts() const { return m_cuts; }
-    /// By the index of a host, 0 for the rest that those beyond the end belong to as well; empty
-    /// without a partition.
+    /// Returns the partition group of each host, by host index. Unlisted hosts and hosts beyond the
+    /// end are in group 0. Empty if there is no partition.
     const std::vector<std::uint32_t>& groups() const { return m_groups; }
-    /// What setHostLink and setPairLink set.
+    /// Links set with setHostLink() and setPairLink().
     const std::map<HostId, Link>& hostLinks() const { return m_hostLinks; }
     const std::map<Pair, Link>& pairLinks() const { return m_pairLinks; }
 
-    /// Nothing is cut, nothing blocked and nobody is apart.
+    /// Returns true if there are no cuts, blocks or partitions.
     bool isFullyConnected() const { return m_groups.empty() && m_cuts.empty() && m_blocks.empty(); }
-    /// A partition splits hosts; outside machines reach all of its groups.
+    /// Returns whether traffic passes from one host to another. Attached machines can reach every
+    /// partition group.
     bool canReach(HostId from, HostId to) const {
         return (m_groups.empty() || isAttached(from) || isAttached(to) ||
                 groupOf(from) == groupOf(to)) &&
@@ -87,22 +90,22 @@ private:
     }
 
     Link m_defaultLink;
-    /// Hosts at 10.x.y.z:7946, where nearly all are, by the lower 24 bits of the address.
+    /// Hosts at 10.x.y.z:7946 (the common case), indexed by the lower 24 bits of the address.
     std::vector<HostId> m_byNumber;
     std::map<base::Endpoint, HostId> m_byAddress;
     std::map<HostId, Link> m_hostLinks;
     std::map<Pair, Link> m_pairLinks;
     std::set<Pair> m_cuts;
-    /// The smaller id first.
+    /// Each pair stores the smaller ID first.
     std::set<std::pair<Transport, Pair>> m_blocks;
     std::set<HostId> m_rejectedSenders;
     std::vector<std::uint32_t> m_groups;
 };
 
-/// The usual port of a simulated host.
+/// Default port of a simulated host.
 inline constexpr std::uint16_t kSimPort = 7946;
 
-/// 10.x.y.z:7946 for numbers from 1 to 2^24 - 1.
+/// Returns the address 10.x.y.z:7946 for a number from 1 to 2^24 - 1.
 base::Endpoint makeSimAddress(std::uint32_t number);
 
 }  // namespace swimscope::sim

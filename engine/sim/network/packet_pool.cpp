@@ -73,7 +73,8 @@ MessageKind classifyPacket(base::BytesView bytes) {
     if (bytes.size() > kCrcHeader && bytes[0] == static_cast<int>(MessageType::HasCrc)) {
         bytes = bytes.subspan(kCrcHeader);
     }
-    // A message is its type byte and a map; an encrypted block starts with 0 or 1 and noise.
+    // A plaintext message is a type byte followed by a msgpack map. An encrypted one starts with 0
+    // or 1 followed by random bytes.
     const auto isMap = [](std::uint8_t byte) { return byte >= 0x80 && byte <= 0x8f; };
     if (bytes.size() < 2) {
         return MessageKind::Opaque;
@@ -97,7 +98,7 @@ MessageKind classifyPacket(base::BytesView bytes) {
         case MessageType::User:
             return MessageKind::User;
         case MessageType::Compound: {
-            // A ping or an ack with news behind it is a ping or an ack to whoever looks.
+            // Classify a ping or ack with piggybacked gossip by its first message.
             const std::size_t first = 2 + 2 * static_cast<std::size_t>(bytes[1]);
             if (first + 1 < bytes.size() && bytes[first] <= 2 && isMap(bytes[first + 1])) {
                 return classifyPacket(bytes.subspan(first));

@@ -10,13 +10,13 @@
 
 namespace swimscope::sim {
 
-/// A datagram between two hosts.
+/// A UDP packet in flight between two hosts.
 struct InFlightPacket {
-    /// Never used twice in a run; 0 for a free slot.
+    /// Unique within a run; 0 marks a free slot.
     std::uint64_t serial = 0;
     HostId from = kNoHost;
     HostId to = kNoHost;
-    /// Where it was sent; the host may have moved when it arrives.
+    /// Destination address. The host may have moved by the time the packet arrives.
     base::Endpoint target;
     base::Endpoint source;
     base::Instant sent{};
@@ -25,20 +25,21 @@ struct InFlightPacket {
     base::Bytes bytes;
 };
 
-/// All datagrams in the air, in slots that are used again.
+/// Stores all packets in flight in reusable slots.
 class PacketPool {
 public:
-    /// The flight must have its arrival and its hosts; returns its slot.
+    /// Stores a packet and returns its slot. The arrival time and hosts must already be set.
     std::uint32_t insert(InFlightPacket packet);
     InFlightPacket& at(std::uint32_t slot) { return m_slots[slot]; }
-    /// Empties a slot.
+    /// Removes and returns the packet in a slot.
     InFlightPacket take(std::uint32_t slot);
-    /// The slot of a serial number, or none: walks, for people who click.
+    /// Returns the packet with the given serial number, or null. Uses a linear search, so it is
+    /// meant for interactive use.
     const InFlightPacket* find(std::uint64_t serial) const;
     std::uint32_t slotOf(const InFlightPacket& packet) const {
         return static_cast<std::uint32_t>(&packet - m_slots.data());
     }
-    /// Slots; those with serial 0 are free.
+    /// Returns all slots. Free slots have serial number 0.
     const std::vector<InFlightPacket>& slots() const { return m_slots; }
     std::size_t inFlightCount() const { return m_slots.size() - m_free.size(); }
 
@@ -48,7 +49,7 @@ private:
     std::uint64_t m_serial = 0;
 };
 
-/// What a datagram is about, told from its first bytes without opening it: a person's word for it.
+/// Message category for display, derived from the first bytes of a packet without decoding it.
 enum class MessageKind : std::uint8_t {
     Ping,
     IndirectPing,
@@ -58,9 +59,9 @@ enum class MessageKind : std::uint8_t {
     Alive,
     Dead,
     User,
-    /// Several messages in one; the first may be a ping or an ack with news behind it.
+    /// A compound message, unless it is a ping or ack with piggybacked gossip.
     Gossip,
-    /// Bytes of a stream: push/pull, TCP ping, reliable messages.
+    /// TCP data: a push/pull, a TCP ping or a reliable message.
     Stream,
     /// Encrypted or compressed.
     Opaque,

@@ -138,7 +138,7 @@ void TcpSimulator::handleSyn(base::Instant now, std::uint32_t index) {
     StreamInput input;
     input.kind = StreamInput::Kind::Accepted;
     input.id = end.id;
-    // Which port a system dials from means nothing to memberlist.
+    // memberlist ignores the source port, so a fixed one is sufficient.
     input.from = {m_handler.addressOf(from).ip, 40000};
     m_handler.streamInput(to, std::move(input));
 }
@@ -218,7 +218,7 @@ void TcpSimulator::reset(base::Instant now, std::uint32_t index, std::uint8_t si
     end.sendQueue.clear();
     end.stalled = false;
     const HostId to = m_connections[index].ends[1u - side].host;
-    // A reset is said once; when it gets lost the other side finds out when it writes.
+    // A reset is not retransmitted. If it is lost, the peer finds out on its next write.
     if (end.established && to != kNoHost && drawDelivered(end.host, to)) {
         sendSegment(now, index, side, PendingSegment{{}, false, true});
     }
@@ -290,7 +290,8 @@ void TcpSimulator::handleSegment(base::Instant now, std::uint32_t slot) {
         input.data = std::move(segment.data);
         m_handler.streamInput(end.host, std::move(input));
     }
-    // Only now: a node that closes meanwhile must not free the slot that is being used.
+    // Decrement only now, so that a node closing the connection in its handler cannot free the slot
+    // while it is in use.
     --m_connections[index].scheduledEvents;
     releaseIfDone(index);
 }

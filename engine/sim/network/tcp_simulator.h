@@ -18,40 +18,40 @@
 
 namespace swimscope::sim {
 
-/// Bytes that a write stands for.
+/// Returns the size of a write in bytes, including an in-memory payload.
 std::size_t sizeOf(const io::SendOnStream& data);
 
-/// As a system says it.
+/// Returns the error that an operating system would report for a failure.
 io::NetworkError networkError(io::Failure failure);
 
-/// What a stream tells a node.
+/// A TCP event delivered to a node.
 struct StreamInput {
     enum class Kind : std::uint8_t { Accepted, Opened, Data, Ended, Failed };
     Kind kind = Kind::Data;
     io::ExchangeId id;
-    /// Accepted: who dials.
+    /// Remote address; set for Accepted.
     base::Endpoint from;
     io::SendOnStream data;
-    /// Failed.
+    /// Failure reason; set for Failed.
     io::Failure failure = io::Failure::Refused;
 };
 
-/// Where streams deliver, and whom they ask about processes.
+/// Receives TCP events and provides information about the processes at the endpoints.
 class StreamHandler {
 public:
     virtual ~StreamHandler() = default;
     virtual void streamInput(HostId host, StreamInput input) = 0;
-    /// The process that runs on a host; 0 when none does.
+    /// Returns the generation of the host's running process, or 0 if it is not running.
     virtual std::uint32_t generationOf(HostId host) const = 0;
     virtual io::ExchangeId nextAccepted(HostId host) = 0;
     virtual const base::Endpoint& addressOf(HostId host) const = 0;
 };
 
-/// Connections as TCP makes them, without its packets: refused where nobody listens, dialling again
-/// and again into a cut until the timeout, bytes in order, a lost packet costs a wait and stalls
-/// what follows, a cut stalls until it heals or the system gives up, a process that dies resets its
-/// connections, and whoever writes to a closed end is reset. A stopped process still gets
-/// connections: its kernel takes them.
+/// Simulates TCP connections without modeling individual packets. A closed port refuses
+/// connections, and dialing across a cut retries until the timeout. Data arrives in order, so a
+/// lost segment delays the following ones. A cut stalls a connection until it is healed or the
+/// retries run out. Terminating a process resets its connections, as does writing to a closed end.
+/// The kernel of a paused process still accepts connections.
 class TcpSimulator {
 public:
     struct Totals {
@@ -59,7 +59,7 @@ public:
         std::uint64_t segments = 0;
         std::uint64_t bytes = 0;
     };
-    /// A piece on its way.
+    /// A TCP segment in flight.
     struct Segment {
         std::uint32_t connection = 0;
         std::uint8_t side = 0;
@@ -78,15 +78,15 @@ public:
     void open(base::Instant now, HostId from, const io::OpenStream& action);
     void send(base::Instant now, HostId from, io::SendOnStream action);
     void close(base::Instant now, HostId from, io::ExchangeId id);
-    /// The process of a host is gone: its connections are reset.
+    /// Resets all connections of a host whose process has terminated.
     void processEnded(base::Instant now, HostId host);
 
-    /// Moments of kind Segment and Connection.
+    /// Handlers for scheduled events of kind Segment and Connection.
     void handleSegment(base::Instant now, std::uint32_t index);
     void handleConnectionTimer(base::Instant now, std::uint32_t index, std::uint32_t step);
 
     const Totals& totals() const { return m_totals; }
-    /// Slots of the pool; those not `used` are free.
+    /// Returns all segment slots. Slots that are not `used` are free.
     const std::vector<Segment>& segments() const { return m_segments; }
     HostId sender(const Segment& segment) const {
         return m_connections[segment.connection].ends[segment.side].host;
@@ -94,7 +94,7 @@ public:
     HostId receiver(const Segment& segment) const {
         return m_connections[segment.connection].ends[1u - segment.side].host;
     }
-    /// Connections that are not over.
+    /// Returns the number of connections that are not yet released.
     std::size_t open() const { return m_connections.size() - m_free.size(); }
 
 private:
@@ -116,7 +116,7 @@ private:
         HostId host = kNoHost;
         std::uint32_t generation = 0;
         io::ExchangeId id;
-        /// The node may still be told something.
+        /// True while the node still receives events for this end.
         bool live = false;
         bool established = false;
         bool stalled = false;
@@ -129,7 +129,8 @@ private:
         base::Endpoint to;
         base::Instant dialDeadline{};
         std::uint32_t dialTries = 0;
-        /// Planned moments that refer to this connection; the slot lives as long as there are any.
+        /// Number of scheduled events that refer to this connection. The slot is not reused until
+        /// it is 0.
         std::uint32_t scheduledEvents = 0;
         bool used = false;
     };
@@ -163,7 +164,8 @@ private:
     Scheduler& m_scheduler;
     const Network& m_network;
     base::Random& m_random;
-    /// Whoever looks from outside must not change what chance does to the hosts.
+    /// Separate generator for attached machines, so that they do not change the hosts' random
+    /// sequence.
     base::Random m_attachedRandom{0x0075};
     StreamHandler& m_handler;
     std::vector<Connection> m_connections;

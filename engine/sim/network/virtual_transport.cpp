@@ -78,7 +78,7 @@ void VirtualTransport::schedulePacket(InFlightPacket packet) {
 
 std::optional<InFlightPacket> VirtualTransport::takeArrivedPacket(const ScheduledEvent& event) {
     const InFlightPacket& waiting = m_packets.at(event.index);
-    // A delayed flight has an older moment that came first; its slot may even carry another one.
+    // A delayed packet leaves its original event behind, and the slot may since have been reused.
     if (static_cast<std::uint32_t>(waiting.serial) != event.detail ||
         waiting.arrival != m_clock.now()) {
         return std::nullopt;
@@ -142,7 +142,7 @@ bool VirtualTransport::checkCanSend(HostId from, const io::Action& action) {
         input.failure = error.kind;
         deliverLater(from, {}, std::move(input));
     } else if (datagram != nullptr && isAttached(from)) {
-        // A node of ours has no use for the news.
+        // Only attached machines handle UDP send errors; nodes ignore them.
         m_clock.at(m_clock.now(), [this, from, error, to = datagram->to] {
             m_handler.datagramFailed(from, to, error);
         });

@@ -16,25 +16,25 @@
 
 namespace swimscope::sim {
 
-/// Whoever is at the ends of the wires: hosts, and machines that look from outside.
+/// Interface to the senders and receivers on a VirtualTransport: hosts and attached machines.
 class TransportHandler : public StreamHandler {
 public:
-    /// Something else than a datagram has come.
+    /// Delivers any input other than a UDP packet.
     virtual void deliver(HostId to, Input input) = 0;
-    /// Whether the part of its process that works can do this.
+    /// Returns false if a disabled part of the sender's process prevents the action.
     virtual bool canPerform(HostId from, const io::Action& action) const = 0;
-    /// Its own system refused a datagram.
+    /// Reports that the sender's operating system rejected a UDP packet.
     virtual void datagramFailed(HostId from, const base::Endpoint& to,
                                 const io::NetworkError& error) = 0;
 
     void streamInput(HostId to, StreamInput input) final { deliver(to, std::move(input)); }
 };
 
-/// Everything that is said in a simulation, from the machine that does it until it arrives:
-/// datagrams, streams, names that are looked up; and what a person does to a message on its way.
+/// Carries all simulated traffic from sender to receiver: UDP packets, TCP streams and name
+/// lookups. It also lets the user drop or delay a packet in flight.
 class VirtualTransport {
 public:
-    /// All of them outlive it. `truth` knows the names.
+    /// All references must outlive the transport. `truth` is used to resolve host names.
     VirtualTransport(VirtualClock& clock, const GroundTruth& truth, const Link& defaultLink,
                      base::Random& random, RunMonitor& monitor, TransportHandler& handler);
 
@@ -45,18 +45,18 @@ public:
 
     void perform(HostId from, io::Action& action);
 
-    /// The datagram of a moment; nothing when the moment does not count any more.
+    /// Removes and returns the packet of an arrival event, or nullopt if the event is stale.
     std::optional<InFlightPacket> takeArrivedPacket(const ScheduledEvent& event);
-    /// Whom the datagram of a moment is for.
+    /// Returns the destination host of an arrival event.
     HostId receiver(const ScheduledEvent& event) const { return m_packets.slots()[event.index].to; }
     void recordArrival(const InFlightPacket& packet);
     void recordLoss(const InFlightPacket& packet);
-    /// There was no room for it at its receiver.
+    /// Counts a packet dropped because the receive buffer was full.
     void recordOverflow() { ++m_traffic.datagramsLost; }
 
-    /// What is in the air, in no order that means anything but always the same.
+    /// Visits all messages in flight, in an arbitrary but deterministic order.
     void forEachMessage(const std::function<void(const MessageView&)>& visitor) const;
-    /// An error when it is not in the air any more.
+    /// Both return an error if the packet is no longer in flight.
     base::Status dropMessage(std::uint64_t serial);
     base::Status delayMessage(std::uint64_t serial, base::Duration delay);
 
@@ -66,16 +66,18 @@ private:
     void operator()(HostId from, io::SendOnStream& action);
     void operator()(HostId from, io::CloseStream& action);
     void operator()(HostId from, io::Resolve& action);
-    /// False when the sender, or its computer, does not get this far; it is told then.
+    /// Returns false and schedules an error for the sender if its process or host cannot perform
+    /// the action.
     bool checkCanSend(HostId from, const io::Action& action);
-    /// Tells it after a while, unless its process has ended by then.
+    /// Delivers an input after `delay`, unless the process has terminated by then.
     void deliverLater(HostId to, base::Duration delay, Input input);
     void schedulePacket(InFlightPacket packet);
 
     VirtualClock& m_clock;
     const GroundTruth& m_truth;
     base::Random& m_random;
-    /// Whoever looks from outside must not change what chance does to the hosts.
+    /// Separate generator for attached machines, so that they do not change the hosts' random
+    /// sequence.
     base::Random m_attachedRandom{0x0d06};
     RunMonitor& m_monitor;
     TransportHandler& m_handler;

@@ -11,68 +11,69 @@
 #include "engine/sim/cluster/cluster.h"
 #include "engine/sim/ids.h"
 
-/// What a script says must be so at a moment of its run.
+/// Assertions that a script can make about its run.
 namespace swimscope::sim {
 
-/// Every running host (that does not leave) lists exactly those hosts; or not so.
+/// Asserts that every running host that is not leaving lists exactly those hosts, or the opposite
+/// if `expected` is false.
 struct Converged {
     bool expected = true;
 };
-/// What the observers (none named: all that run, `subject` aside) believe of a host. Nothing as the
-/// state: they have no row of it.
+/// Asserts the state that the observers report for a host. Empty `observers` means all running
+/// hosts except `subject`. An empty `state` means not listed.
 struct StateReported {
     HostId subject = kNoHost;
     std::optional<swim::State> state;
     std::vector<HostId> observers;
 };
-/// Whether any of the observers ever reported this of a host, up to now.
+/// Asserts whether any of the observers has ever reported this state for a host.
 struct StateEverReported {
     HostId subject = kNoHost;
     swim::State state = swim::State::Suspect;
     bool expected = true;
     std::vector<HostId> observers;
 };
-/// The observers know these metadata of a host.
+/// Asserts that the observers have this metadata for a host.
 struct MetaKnown {
     HostId subject = kNoHost;
     std::string meta;
     std::vector<HostId> observers;
 };
-/// At most, or at least, so many deaths were declared of hosts that ran.
+/// Assert an upper or lower bound on how often running hosts were declared dead.
 struct FalseDeathsAtMost {
     std::uint64_t count = 0;
 };
 struct FalseDeathsAtLeast {
     std::uint64_t count = 0;
 };
-/// The observers know a host at this incarnation.
+/// Asserts that the observers list a host with this incarnation.
 struct IncarnationKnown {
     HostId subject = kNoHost;
     std::uint32_t incarnation = 0;
     std::vector<HostId> observers;
 };
-/// The first node whose own probe of the subject failed was `by`.
+/// Asserts that `by` was the first node whose probe of the subject failed.
 struct FirstSuspectedBy {
     HostId subject = kNoHost;
     HostId by = kNoHost;
 };
-/// When a probe of the subject failed last, so many of the helpers asked had sent a nack.
+/// Asserts the number of nacks received and expected in the last failed probe of the subject.
 struct NacksReceived {
     HostId subject = kNoHost;
     std::uint32_t received = 0;
     std::uint32_t expected = 0;
 };
-/// The host's own health score, which is 0 when it is well, is at least `least` and at most `most`.
+/// Asserts that the host's health score (0 is healthy) is between `min` and `max`, inclusive.
 struct HealthWithin {
     HostId subject = kNoHost;
     std::uint32_t min = 0;
     std::uint32_t max = 0;
 };
-/// Its process runs, and is not stopped.
+/// Asserts that the host's process is running and not paused.
 struct Running {
     HostId subject = kNoHost;
 };
-/// The hosts got this user message (none named: all that run).
+/// Asserts that the hosts received this user message. Empty `hosts` means all running hosts.
 struct MessageReached {
     std::string text;
     std::vector<HostId> hosts;
@@ -83,10 +84,10 @@ using ScriptAssertion =
                  FalseDeathsAtLeast, IncarnationKnown, FirstSuspectedBy, NacksReceived,
                  HealthWithin, Running, MessageReached>;
 
-/// Whether it can only be checked by whoever remembered the run.
+/// Returns true if checking the assertion requires an AssertionHistory.
 bool needsHistory(const ScriptAssertion& assertion);
 
-/// Remembers what claims about the past need.
+/// Records the events needed to check assertions about the past.
 class AssertionHistory : public RunListener {
 public:
     void onEvent(const events::EventRecord& report) override;
@@ -99,20 +100,20 @@ public:
     bool hasReceived(HostId host, const std::string& text) const {
         return m_received.contains({host, text});
     }
-    /// Whose own probe of the subject failed first; kNoHost when none did.
+    /// Returns the first host whose probe of the subject failed, or kNoHost.
     HostId firstSuspecter(const std::string& subject) const;
-    /// The last probe of the subject that failed; null when none did.
+    /// Returns the last failed probe of the subject, or null.
     const swim::ProbeFailed* lastFailure(const std::string& subject) const;
 
 private:
     std::set<std::tuple<HostId, std::string, swim::State>> m_reportedStates;
     std::set<std::pair<HostId, std::string>> m_received;
-    /// By subject.
+    /// Keyed by subject name.
     std::map<std::string, HostId> m_firstSuspecters;
     std::map<std::string, swim::ProbeFailed> m_failures;
 };
 
-/// Nothing when the claim holds; else one sentence that says what is so instead.
+/// Returns nullopt if the assertion holds, or a description of the actual state if it fails.
 std::optional<base::Phrase> checkAssertion(const Cluster& cluster, const AssertionHistory& history,
                                            const ScriptAssertion& assertion);
 

@@ -5,7 +5,7 @@
 
 namespace swimscope::sim {
 
-/// Reads what stands behind "expect" in a script. Errors stay with the words.
+/// Parses the assertion after "expect" in a script. Errors are stored in `reader`.
 ScriptAssertion readAssertion(TokenReader& reader);
 
 }  // namespace swimscope::sim

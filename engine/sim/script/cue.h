@@ -7,14 +7,14 @@
 #include "engine/sim/ids.h"
 #include "engine/swim/member.h"
 
-/// What a script does with the eyes of its audience. A run without an audience passes over it.
+/// Presentation cues in a script. They control the GUI and are ignored in runs without one.
 namespace swimscope::sim {
 
 /// Selects a node.
 struct SelectNodeCue {
     HostId host = kNoHost;
 };
-/// Shows what this node believes; kNoHost: what all say together.
+/// Switches to this node's viewpoint, or to the combined view if `host` is kNoHost.
 struct ViewpointCue {
     HostId host = kNoHost;
 };
@@ -22,20 +22,21 @@ struct ShowViewCue {
     enum class View : std::uint8_t { Map, SpaceTime, Compare, Dissemination, MemberViews };
     View view = View::Map;
 };
-/// Virtual seconds per second.
+/// Sets the playback speed, in virtual seconds per real second.
 struct SpeedCue {
     double speed = 1;
 };
-/// Stops the run until a person goes on.
+/// Pauses playback until the user resumes it.
 struct PauseCue {};
-/// Marks from now on who has heard the last news about this node.
+/// Starts highlighting the nodes that have received the latest update about `subject`.
 struct HighlightInformedCue {
     HostId subject = kNoHost;
 };
 using Cue = std::variant<SelectNodeCue, ViewpointCue, ShowViewCue, SpeedCue, PauseCue,
                          HighlightInformedCue>;
 
-/// The first time that somebody comes to hold a node for this state; alive: after a doubt.
+/// Fires the first time any node reports `host` in this state. Alive matches only after a
+/// suspicion.
 struct CueTrigger {
     HostId host = kNoHost;
     swim::State state = swim::State::Suspect;

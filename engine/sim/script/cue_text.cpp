@@ -55,7 +55,7 @@ std::optional<Cue> readCue(TokenReader& reader) {
     if (reader.take("mark")) {
         return HighlightInformedCue{reader.host()};
     }
-    // With nodes behind it, it is done to them.
+    // "pause" followed by node names is a fault, not a cue.
     if (reader.remaining() == 1 && reader.take("pause")) {
         return PauseCue{};
     }

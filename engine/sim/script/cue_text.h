@@ -7,10 +7,10 @@
 
 namespace swimscope::sim {
 
-/// Reads what is shown from behind "at TIME" in a script; nothing when the words are about
-/// something else. Errors stay with the words.
+/// Parses a cue after "at TIME" in a script. Returns nullopt if the line is not a cue. Errors are
+/// stored in `reader`.
 std::optional<Cue> readCue(TokenReader& reader);
-/// "n-0003 suspect"
+/// Parses a trigger such as "n-0003 suspect".
 CueTrigger readTrigger(TokenReader& reader);
 
 }  // namespace swimscope::sim

@@ -9,14 +9,14 @@
 
 namespace swimscope::sim {
 
-/// Reads what stands behind "at TIME" in a script; a line about several hosts is several faults.
-/// Errors stay with the words.
+/// Parses the fault after "at TIME" in a script. A line that names several hosts yields one fault
+/// per host. Errors are stored in `reader`.
 std::vector<Fault> readFaults(TokenReader& reader);
 
-/// The line that readFaults reads, for saving, showing and comparing. `nameOf` names hosts.
+/// Formats a fault in the syntax that readFaults() parses. `nameOf` supplies the host names.
 std::string formatFault(const Fault& fault, const std::function<std::string(HostId)>& nameOf);
 
-/// "5ms", "1ms..5ms", "5ms~40%"; exact to the nanosecond.
+/// Formats a latency as "5ms", "1ms..5ms" or "5ms~40%", exact to the nanosecond.
 std::string formatLatency(const Latency& latency);
 std::string formatScriptDuration(base::Duration duration);
 

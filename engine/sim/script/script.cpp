@@ -20,7 +20,7 @@ struct SourceLine {
     std::string_view text;
 };
 
-/// A word with a language in brackets, "caption[zh_CN]", taken apart.
+/// A keyword and its optional language tag, as in "caption[zh_CN]".
 struct TaggedKeyword {
     std::string_view word;
     std::string language;
@@ -46,7 +46,7 @@ public:
             return base::Error{atLine(1, base::phrase("the script is longer than a megabyte"))};
         }
         split(text);
-        // Three times over the lines: how many hosts, what they are called, all the rest.
+        // Parse in three passes: the host count, the host names, and then everything else.
         if (!runPass(&ScriptParser::readHeader)) {
             return base::Error{m_error};
         }
@@ -152,7 +152,7 @@ private:
         }
     }
 
-    /// Newcomers get their numbers in the order in which they appear in the run.
+    /// Collects added hosts, which get their IDs in the order in which the run adds them.
     void readAddedHosts(const SourceLine&, TokenReader& reader) {
         if (!reader.take("at")) {
             return;
@@ -233,7 +233,7 @@ private:
         }
     }
 
-    /// Waits from the time of the last line above that has one.
+    /// Parses a "when" line. The wait starts at the time of the nearest preceding timed line.
     void readWhen(const SourceLine& line, TokenReader& reader) {
         const CueTrigger trigger = readTrigger(reader);
         const auto cue = readCue(reader);
@@ -256,7 +256,7 @@ private:
                 "a caption says when: caption at 5s TEXT, or caption when n-0003 suspect TEXT"));
         }
         const std::string text = reader.rest();
-        // A translation belongs to the caption of the same time before it.
+        // A translation belongs to the preceding caption with the same time.
         if (!language.empty() && !m_script.entries.empty()) {
             ScriptEntry& last = m_script.entries.back();
             if (auto* caption = std::get_if<Caption>(&last.content);
@@ -385,7 +385,8 @@ private:
             m_script.cluster.node = std::move(changed);
             return reader.expectEnd();
         }
-        // Read again for each host, on top of what was set for it before.
+        // Parse the value again for each host, so that it applies on top of that host's earlier
+        // overrides.
         for (const HostId host : reader.hosts()) {
             TokenReader again(line.text, m_names);
             again.take("option");
@@ -431,7 +432,7 @@ private:
     std::vector<SourceLine> m_lines;
     std::vector<std::pair<base::Duration, std::string>> m_addedHosts;
     std::size_t m_optionLine = 0;
-    /// Of the line read last that has a time.
+    /// Time of the most recent timed line.
     base::Instant m_lastTime{};
     base::Phrase m_error;
 };

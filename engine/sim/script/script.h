@@ -15,73 +15,74 @@
 #include "engine/sim/script/assertion.h"
 #include "engine/sim/script/cue.h"
 
-/// A simulation as a text that people read, edit and compare; its grammar is in
-/// engine/sim/README.md.
+/// The simulation script format. Its grammar is documented in engine/sim/README.md.
 namespace swimscope::sim {
 
-/// A text by language: "" is English, "zh_CN" simplified Chinese.
+/// A text keyed by language: "" is English and "zh_CN" is Simplified Chinese.
 using Translations = std::map<std::string, std::string>;
 
-/// Said to the audience while the run goes on.
+/// A caption shown during playback.
 struct Caption {
     Translations text;
 };
-/// Asked before what it asks about happens.
+/// A multiple-choice question that asks the user to predict what happens next.
 struct Prediction {
     struct Choice {
         Translations text;
         bool correct = false;
-        /// Why it is right, or what is wrong with it.
+        /// Explains why the choice is correct or incorrect.
         Translations explanation = {};
-        /// What would be so if it were right, when the question is answered.
+        /// Assertion that holds at `answeredAt` if and only if this choice is correct.
         std::optional<ScriptAssertion> assertion = std::nullopt;
-        /// Where `means` stands, counted from 1.
+        /// One-based line number of `assertion`.
         std::size_t line = 0;
     };
     Translations text;
     std::vector<Choice> choices;
-    /// When what happens has answered it.
+    /// Time at which the run reveals the answer.
     base::Instant answeredAt{};
 };
 
-/// One line of a script that happens at a time.
+/// A timed entry of a script.
 struct ScriptEntry {
     base::Instant at{};
-    /// Counted from 1.
+    /// One-based line number.
     std::size_t line = 0;
     std::variant<Fault, Caption, Prediction, ScriptAssertion, Cue> content;
-    /// Captions and cues may wait for what the run brings; then `at` is when the waiting begins.
+    /// Optional event that a caption or cue waits for. If set, `at` is the time at which the wait
+    /// starts.
     std::optional<CueTrigger> trigger = std::nullopt;
 };
 
-/// What the audience is asked to do by itself when the run has come to its end.
+/// An exercise for the user after the scripted run has ended.
 struct Task {
     Translations text;
-    /// All hold when it is done. Claims about the past are about the time since it was set.
+    /// The task is complete when all of these hold. Assertions about the past cover only the time
+    /// since the task started.
     std::vector<ScriptAssertion> conditions;
-    /// One way to do it, with times counted from the end of the run.
+    /// A sample solution, with times relative to the end of the run.
     std::vector<ScriptEntry> solution;
 };
 
 struct Script {
     Translations title;
-    /// Nodes, seed, options, links, start: everything that is decided before the run.
+    /// Initial cluster configuration: nodes, seed, options, links and start mode.
     ClusterOptions cluster;
     base::Duration duration = std::chrono::seconds(60);
-    /// In order of time, and of the text where times are equal.
+    /// Sorted by time, then by line number.
     std::vector<ScriptEntry> entries;
-    /// Claims about the end of the run.
+    /// Assertions checked at the end of the run.
     std::vector<ScriptEntry> finalAssertions;
     std::optional<Task> task = std::nullopt;
 };
 
-/// What a caller says stronger than the script.
+/// Caller-supplied values that override those in the script.
 struct ScriptOverrides {
     std::optional<std::size_t> nodes;
     std::optional<std::uint64_t> seed;
 };
 
-/// Reads a script. An error is one sentence that begins with "line N: ".
+/// Parses a script. Error messages start with "line N: ".
 base::Result<Script> readScript(std::string_view text, const ScriptOverrides& overrides = {});
 
 }  // namespace swimscope::sim

@@ -34,7 +34,7 @@ HostId HostNames::find(std::string_view name) const {
         return kNoHost;
     }
     const auto number = readNumber(name.substr(2));
-    // Written with exactly as many zeros as hosts are named with.
+    // Accept only the zero padding that default host names use.
     const bool canonical = name.size() == 6 || name[2] != '0';
     return number && canonical && *number >= 1 && *number <= m_count ? static_cast<HostId>(*number)
                                                                      : kNoHost;

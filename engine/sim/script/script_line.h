@@ -14,14 +14,14 @@
 
 namespace swimscope::sim {
 
-/// Names of hosts that a script may use.
+/// The host names that a script may use.
 class HostNames {
 public:
-    /// The hosts of the row, "n-0001" to the last.
+    /// Creates the default names, from "n-0001" up to `count`.
     explicit HostNames(std::size_t count) : m_count(count) {}
     void add(const std::string& name, HostId id) { m_named[name] = id; }
     std::size_t count() const { return m_count; }
-    /// kNoHost when there is none.
+    /// Returns the host with this name, or kNoHost.
     HostId find(std::string_view name) const;
 
 private:
@@ -29,42 +29,45 @@ private:
     std::map<std::string, HostId, std::less<>> m_named;
 };
 
-/// "line 12: there is no node "n-0900"".
+/// Prefixes an error with its line number, as in "line 12: there is no node "n-0900"".
 base::Phrase atLine(std::size_t line, const base::Phrase& description);
-/// What went wrong, for whoever sees no lines.
+/// Removes the line number prefix from an error, for input that is not shown as lines.
 base::Phrase withoutLine(const base::Phrase& error);
 
-/// The words of one line, taken from the left. Reading something that is not there makes an error,
-/// the first of which is kept; whoever reads on gets harmless values.
+/// Tokenizes one script line and parses it from left to right. A failed read records an error and
+/// returns a harmless default, so callers can check once at the end. Only the first error is
+/// stored.
 class TokenReader {
 public:
     TokenReader(std::string_view line, const HostNames& names);
 
     bool atEnd() const { return m_next >= m_tokens.size(); }
-    /// Words that have not been taken.
+    /// Returns the number of unread tokens.
     std::size_t remaining() const { return m_tokens.size() - std::min(m_next, m_tokens.size()); }
-    /// The next word when it is `word`, taken.
+    /// Consumes the next token and returns true if it equals `expected`.
     bool take(std::string_view expected);
     std::string_view peek() const { return atEnd() ? std::string_view() : m_tokens[m_next]; }
-    /// Any word; `what` says what was wanted.
+    /// Consumes and returns the next token. `description` names the expected value in the error
+    /// message.
     std::string_view token(const base::Phrase& description);
-    /// All that is left of the line, as it was typed.
+    /// Consumes and returns the rest of the line verbatim.
     std::string rest();
 
     base::Duration duration();
     double probability();
     std::uint64_t number(const base::Phrase& description);
-    /// "5ms", "1ms..5ms" (uniform) or "5ms~40%" (lognormal).
+    /// Parses "5ms", "1ms..5ms" (uniform) or "5ms~40%" (lognormal).
     Latency latency();
     HostId host();
-    /// One host or more: "n-0001", "n-0003..n-0006", "all". Stops at a word that is no host.
+    /// Parses one or more hosts: "n-0001", "n-0003..n-0006" or "all". Stops at the first token that
+    /// is not a host.
     std::vector<HostId> hosts();
     bool isHostNext() const;
     base::Bytes hex();
     std::optional<swim::State> state();
 
     void fail(base::Phrase message);
-    /// Fails when words are left.
+    /// Records an error if unread tokens remain.
     void expectEnd();
     const std::optional<base::Phrase>& error() const { return m_error; }
 

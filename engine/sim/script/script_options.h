@@ -10,11 +10,11 @@
 
 namespace swimscope::sim {
 
-/// Sets one of the durations, numbers or switches of `options` by its name to the value that comes
-/// next. False when there is no such option.
+/// Sets the duration, number or boolean option called `name` to the next value in `reader`. Returns
+/// false if there is no such option.
 bool readOptionValue(swim::Options& options, std::string_view name, TokenReader& reader);
 
-/// Each of them by name, with its value as a script would say it.
+/// Returns the name and value of every script option, in script syntax.
 std::vector<std::pair<std::string, std::string>> optionValues(const swim::Options& options);
 
 }  // namespace swimscope::sim

@@ -10,8 +10,8 @@
 
 namespace swimscope::sim {
 
-/// Carries a script out on a cluster that was made from its options: plans all its faults and
-/// checks its claims. Lives as long as the cluster runs.
+/// Runs a script on a cluster created from the script's options. Schedules its faults and checks
+/// its assertions. The player must exist for as long as the cluster runs.
 class ScriptPlayer {
 public:
     ScriptPlayer(Cluster& cluster, const Script& script);
@@ -19,27 +19,28 @@ public:
     ScriptPlayer(const ScriptPlayer&) = delete;
     ScriptPlayer& operator=(const ScriptPlayer&) = delete;
 
-    /// The run is over: checks the claims about its end.
+    /// Checks the final assertions. Call this when the run has ended.
     void finish();
 
-    /// Claims that did not hold and faults that could not be done: "line 12: ...".
+    /// Returns the failed assertions and faults, each as "line 12: ...".
     const std::vector<base::Phrase>& failures() const { return m_failures; }
     std::size_t checkedCount() const { return m_checked; }
-    /// The run has come to its end, and what its task asks for has been brought about since.
+    /// Returns true if the scripted run has ended and all conditions of its task now hold.
     bool isTaskDone() const;
 
 private:
-    /// Remembering costs; only claims about the past need it.
+    /// Returns true if any assertion refers to the past. History is recorded only in that case
+    /// because it is expensive.
     bool usesHistory() const;
     void execute(const ScriptEntry& entry);
     void check(std::size_t line, const ScriptAssertion& assertion);
-    /// The run must bear out the right choice, and none of the others.
+    /// Checks that the correct choice's assertion holds and that no other choice's does.
     void checkPrediction(const Prediction& question);
 
     Cluster& m_cluster;
     const Script& m_script;
     AssertionHistory m_history;
-    /// Of what happens since the task was set.
+    /// Events since the task started.
     AssertionHistory m_taskHistory;
     std::vector<base::Phrase> m_failures;
     std::size_t m_checked = 0;

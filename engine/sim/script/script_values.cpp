@@ -7,8 +7,8 @@ namespace swimscope::sim {
 
 namespace {
 
-/// Digits with up to nine more behind a point, in billionths: exact, so that a time in a script is
-/// the same on every machine.
+/// Parses a decimal number with up to nine fractional digits as billionths. Integer arithmetic
+/// keeps script times identical on every platform.
 std::optional<std::uint64_t> readBillionths(std::string_view text) {
     constexpr std::uint64_t kLargest = 10'000'000;
     std::uint64_t whole = 0;

@@ -13,10 +13,10 @@ namespace {
 
 using diagnosis::CauseCode;
 
-/// One quiet cluster is looked at for so many incidents.
+/// One fault-free cluster is run for every this many incidents.
 constexpr std::size_t kIncidentsPerQuiet = 10;
 
-/// Codes about a first contact, which the doctor examines: no incident of a cluster.
+/// Later codes describe endpoint check results, not cluster incidents.
 constexpr CauseCode kLastClusterCause = CauseCode::Unreachable;
 
 std::vector<CauseCode> measurableCauses(const DiagnosisStudyOptions& options) {
@@ -43,7 +43,7 @@ std::vector<CauseCode> unmeasuredCauses(const DiagnosisStudyOptions& options) {
     return causes;
 }
 
-/// Counts the incidents of one cause.
+/// Aggregates the incident results of one cause.
 class CauseTally {
 public:
     void add(const IncidentResult& result) {
@@ -86,7 +86,7 @@ void playQuiet(const Incident& incident, DiagnosisStudy& study) {
     }
 }
 
-/// An incident of which no byte tells is replaced by another one.
+/// Runs an incident, retrying with other seeds if it left no observable evidence.
 IncidentResult playObservable(Incident incident) {
     constexpr std::uint64_t kOtherSeeds = 1'000'000;
     IncidentResult result = playIncident(incident);

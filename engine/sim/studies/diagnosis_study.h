@@ -13,24 +13,24 @@
 namespace swimscope::sim {
 
 struct DiagnosisStudyOptions {
-    /// In all, of every cause in turn.
+    /// Total number of incidents, cycling through the causes.
     std::size_t incidents = 400;
-    /// So many of every cause, whatever `incidents` says; 0 for that.
+    /// If nonzero, the number of incidents per cause. Overrides `incidents`.
     std::size_t incidentsPerCause = 0;
-    /// Of the first incident of each cause; the next has the next number.
+    /// Seed of the first incident of each cause. Later incidents use consecutive seeds.
     std::uint64_t seed = 1;
-    /// Only this one. Quiet clusters are no incidents, but can be asked for as well.
+    /// Restricts the study to one cause. `quietOnly` restricts it to fault-free clusters instead.
     std::optional<diagnosis::CauseCode> cause;
     bool quietOnly = false;
     AccessMode mode = AccessMode::ObserveTcp;
 };
 
-/// Figures of many incidents. Shares are between 0 and 1.
+/// Aggregate diagnosis metrics over many incidents. Fractions range from 0 to 1.
 struct DiagnosisScore {
     std::size_t incidents = 0;
     std::size_t rankedFirst = 0;
     std::size_t identified = 0;
-    /// Incidents in which something above info was said that was not so.
+    /// Number of incidents with a false finding above info severity.
     std::size_t noisy = 0;
     std::size_t harmfulAdvice = 0;
     std::size_t silentlyHealthy = 0;
@@ -40,7 +40,7 @@ struct DiagnosisScore {
     double affectedCorrectSeconds = 0;
 
     void add(const IncidentResult& result);
-    /// Of incidents; 0 without any.
+    /// Returns `count` as a fraction of all incidents, or 0 if there are none.
     double fraction(std::size_t count) const;
     double verdictAccuracy() const { return seconds > 0 ? correctSeconds / seconds : 1; }
     double affectedAccuracy() const {
@@ -52,22 +52,22 @@ struct DiagnosisStudy {
     struct Cause {
         diagnosis::CauseCode cause = diagnosis::CauseCode::Dead;
         DiagnosisScore score;
-        /// What stood first most often where the cause did not.
+        /// The finding most often ranked first when the true cause was not.
         std::string rankedFirstInstead;
-        /// The first incident that deserves a look.
+        /// The first failed incident, for investigation.
         std::optional<Incident> failure;
     };
     DiagnosisStudyOptions options;
     DiagnosisScore all;
-    /// The worst first.
+    /// Sorted with the worst score first.
     std::vector<Cause> byCause;
-    /// Causes that cannot be seen at this contact level, or that the simulator cannot make.
+    /// Causes that cannot be detected in this mode or that the simulator cannot inject.
     std::vector<diagnosis::CauseCode> notMeasured;
-    /// Quiet clusters: untrue findings above info in so many hours of members.
+    /// False findings above info severity in fault-free clusters, and the member-hours observed.
     std::size_t falseFindings = 0;
     double memberHours = 0;
     std::optional<Incident> quietFailure;
-    /// In which something was said that must never be.
+    /// Incidents with harmful advice or a false report of health.
     std::vector<Incident> criticalFailures;
 
     double falsePerThousandHours() const {
@@ -75,17 +75,17 @@ struct DiagnosisStudy {
     }
 };
 
-/// Injects causes whose truth is known and counts how often the diagnosis is right about them.
+/// Injects known faults and measures how often the diagnosis identifies them.
 DiagnosisStudy runDiagnosisStudy(const DiagnosisStudyOptions& options,
                                  const StudyProgress& progress);
 
-/// In how many incidents of a cause each symptom showed.
+/// The number of incidents of one cause in which each symptom appeared.
 struct SymptomCounts {
     diagnosis::CauseCode cause = diagnosis::CauseCode::Dead;
     std::array<std::uint32_t, diagnosis::kSymptomKindCount> occurrences{};
 };
-/// Plays the lessons of a cause that the simulator can make, at the level that shows most without a
-/// node of ours: diagnosis::kTrainingRuns of them.
+/// Runs the training incidents (diagnosis::kTrainingRuns of them) for a cause that the simulator
+/// can inject, and counts the symptoms. Uses Observe mode, which reveals the most without joining.
 SymptomCounts countSymptoms(diagnosis::CauseCode cause);
 
 }  // namespace swimscope::sim

@@ -27,10 +27,9 @@ using namespace std::chrono_literals;
 
 const base::Endpoint kLocalAddress{base::IpAddress::v4(192, 0, 2, 1), 7946};
 constexpr base::Duration kPollInterval = 5s;
-/// One round of looking: the pause between two, and the time after which a silent member is given
-/// up.
+/// Duration of one poll round: the poll interval plus the timeout for an unresponsive member.
 constexpr base::Duration kPollRoundTime = kPollInterval + 3s;
-/// How long the diagnosis is watched once it has to be right.
+/// Length of the period in which the diagnosis is scored.
 constexpr base::Duration kScoringTime = 30s;
 constexpr base::Duration kQuietTime = 10min;
 
@@ -38,8 +37,8 @@ base::Duration randomDuration(base::Duration from, base::Duration to, base::Rand
     return Latency::uniform(from, to).draw(random);
 }
 
-/// After which nearly every failure is known to nearly every member: some periods until somebody
-/// probes the member, and the suspicion, which two others shorten.
+/// Returns the time after which nearly all members have detected a failure: several probe
+/// intervals, plus a suspicion timeout shortened by two confirmations.
 base::Duration detectionTime(const swim::Options& node, std::size_t members) {
     return 6 * node.probeInterval +
            2 * swim::suspicionTimeout(node.suspicionMult, members, node.probeInterval);
@@ -52,7 +51,7 @@ std::uint64_t deriveSeed(const Incident& incident) {
     return incident.seed * 0x9e3779b97f4a7c15u + cause + (incident.training ? kTrainingOffset : 0);
 }
 
-/// Mostly small clusters, as most are.
+/// Draws a cluster size, favoring small clusters because they are the most common.
 std::size_t drawSize(const Scenario& scenario, base::Random& random) {
     const std::uint64_t kind = random.below(10);
     const std::size_t most = std::min<std::size_t>(scenario.maxNodes, kind < 6   ? 12
@@ -61,7 +60,7 @@ std::size_t drawSize(const Scenario& scenario, base::Random& random) {
     return scenario.minNodes + random.below(most - scenario.minNodes + 1);
 }
 
-/// Half of the clusters are Serf's, whose agents remember more than memberlist.
+/// Makes half of the clusters Serf clusters, whose agents retain more state than memberlist.
 void drawApplication(ClusterOptions& options, base::Random& random) {
     options.agents = random.below(2) == 0;
     if (options.agents) {
@@ -91,7 +90,8 @@ ClusterOptions drawCluster(const Scenario* scenario, base::Random& random) {
     return options;
 }
 
-/// Between the profiles, of a middle size, and without any loss.
+/// Draws a medium-sized, loss-free training cluster whose timing differs from the standard
+/// profiles.
 ClusterOptions drawTrainingCluster(const Scenario& scenario, base::Random& random) {
     constexpr std::size_t kMaxNodes = 24;
     ClusterOptions options;
@@ -124,8 +124,8 @@ std::string formatVerdict(const diagnosis::MemberStatus& member) {
            (member.nodeVerdict().disputed ? ", disputed" : "");
 }
 
-/// One incident from its beginning to its end. One class because the cluster, who looks at it, and
-/// the score of what is said share one time line.
+/// Runs and scores one incident. Kept as one class because the cluster, the poller and the scoring
+/// share one timeline.
 class IncidentRunner {
 public:
     IncidentRunner(const Incident& incident, std::vector<std::string>* log)
@@ -165,7 +165,7 @@ private:
     void logLine(const std::string& text) {
         if (m_log != nullptr) {
             std::string line = formatTimestamp(now()) + text;
-            // Metadata need not be text.
+            // Metadata may be binary.
             std::replace_if(
                 line.begin(), line.end(), [](char c) { return c < ' ' || c > '~'; }, '.');
             m_log->push_back(std::move(line));
@@ -203,7 +203,7 @@ private:
 
     base::Instant m_injectAt{};
     base::Instant m_pollStart{};
-    /// From here to the end the diagnosis has to be right.
+    /// The diagnosis must be correct from this time until the end.
     base::Instant m_scoringStart{};
     base::Instant m_endAt{};
     HostId m_pollerId = kNoHost;
@@ -246,7 +246,7 @@ void IncidentRunner::scheduleFault() {
                    [this] { m_scenario->inject(m_env); });
 }
 
-/// The first one stays as it is; nothing is promised of the others.
+/// Picks the poller's seed nodes. The first is protected from faults; the rest may be affected.
 void IncidentRunner::drawSeeds() {
     std::vector<HostId> seeds{m_env.pickHost()};
     for (std::uint64_t more = m_random.below(3); more > 0; --more) {
@@ -257,7 +257,7 @@ void IncidentRunner::drawSeeds() {
     }
 }
 
-/// What goes on in any cluster, and is no incident.
+/// Schedules routine activity, such as joins, leaves and restarts, that is not an incident.
 void IncidentRunner::scheduleRoutineActivity() {
     std::uint64_t events = m_random.below(m_scenario == nullptr ? 7 : 3);
     for (; events > 0; --events) {
@@ -317,7 +317,7 @@ void IncidentRunner::join() {
     addSwimscope(std::string(kLocalNodeName));
 }
 
-/// A node that says in its tags what it is, as all of ours do.
+/// Adds a node that identifies itself in its tags, as every Swimscope node does.
 void IncidentRunner::addSwimscope(const std::string& name) {
     if (m_env.cluster().find(name) != kNoHost) {
         return;
@@ -406,7 +406,7 @@ void IncidentRunner::scoreCause(const std::vector<Finding>& findings) {
     m_result.identified = m_result.identified ||
                           std::any_of(findings.begin(), findings.end(),
                                       [this](const Finding& item) { return matchesCause(item); });
-    // What no byte has told yet can not be known.
+    // Postpone scoring while the incident has left no observable evidence.
     if (m_truth.isUnobservable()) {
         m_scoringStart = std::max(m_scoringStart, now() + 2 * kPollRoundTime);
     }
@@ -465,7 +465,7 @@ void IncidentRunner::countSymptoms() {
     }
 }
 
-/// Our own node's table is read as everybody else's.
+/// Passes the local node's member list to the analyzer as if it had been polled.
 void IncidentRunner::readLocalMemberList() {
     const Host& host = m_env.cluster().host(m_localHost);
     if (!host.running()) {

@@ -16,60 +16,61 @@ namespace swimscope::sim {
 
 using events::AccessMode;
 
-/// Everything about an incident follows from this.
+/// The parameters that fully determine an incident.
 struct Incident {
-    /// Nothing: a quiet cluster with ordinary life.
+    /// The injected cause, or nullopt for a fault-free cluster with routine activity.
     std::optional<diagnosis::CauseCode> cause;
     std::uint64_t seed = 1;
     AccessMode mode = AccessMode::Observe;
-    /// Played to learn from it: nothing but the cause goes on, and chance, size and timing are
-    /// others than those of any incident that is scored.
+    /// True for a training run. It has no background activity, and its random seed, size and timing
+    /// differ from those of every scored incident.
     bool training = false;
 
-    /// "dead", or "quiet".
+    /// Returns the cause code, such as "dead", or "quiet" if there is no cause.
     std::string name() const;
-    /// The one command that shows it again.
+    /// Returns the command line that reproduces the incident.
     std::string reproCommand() const;
 };
 
-/// What came of looking at one incident.
+/// The diagnosis score for one incident.
 struct IncidentResult {
     Incident incident;
     std::size_t members = 0;
-    /// The true cause was the first finding in most of the time that counts.
+    /// True if the true cause was the top finding for most of the scored time.
     bool rankedFirst = false;
     bool identified = false;
-    /// No byte told of it: we came when the cluster had forgotten whom it touched.
+    /// True if the incident left no evidence, because the affected members were reaped before
+    /// polling started.
     bool unobservable = false;
-    /// There was a moment without any finding although the incident lasted.
+    /// True if at some point there was no finding although the incident was still active.
     bool silent = false;
-    /// Violations above info that were not so, each counted once.
+    /// Number of distinct false findings above info severity.
     std::size_t falseFindings = 0;
-    /// Of all findings: their advice was to remove a member that lives.
+    /// Number of findings that advised removing a live member.
     std::size_t harmful = 0;
-    /// Seconds of members that were compared, and those of them with a right verdict.
+    /// Member-seconds that were scored, and how many of them had the correct verdict.
     double seconds = 0;
     double correctSeconds = 0;
     double affectedSeconds = 0;
     double affectedCorrectSeconds = 0;
-    /// Members times the time during which they were looked at.
+    /// Number of members multiplied by the observation time in hours.
     double memberHours = 0;
-    /// What contradicted a healthy cluster from the strike on, of whatever member.
+    /// Symptoms seen on any member after the fault was injected.
     std::bitset<diagnosis::kSymptomKindCount> symptoms;
-    /// What was first instead, by how long: what to look at when the cause was not.
+    /// The finding ranked first for the longest time instead of the true cause.
     std::string rankedFirstInstead;
 
-    /// What must never be: advice to remove a member that lives, or health while something is
-    /// wrong.
+    /// Returns true if the diagnosis advised removing a live member or reported a healthy cluster
+    /// during the incident.
     bool isCriticalFailure() const { return harmful > 0 || (incident.cause && silent); }
-    /// Something in it deserves a look.
+    /// Returns true if the diagnosis made any error that needs investigation.
     bool failed() const {
         return falseFindings > 0 || isCriticalFailure() || (incident.cause && !rankedFirst);
     }
 };
 
-/// Plays an incident in virtual time and scores what is said about it. `story`, if given, gets a
-/// line for everything that happens, is found, or is wrong.
+/// Runs an incident in virtual time and scores the diagnosis. If `log` is given, it receives a line
+/// for every action, finding and error.
 IncidentResult playIncident(const Incident& incident, std::vector<std::string>* log = nullptr);
 
 }  // namespace swimscope::sim

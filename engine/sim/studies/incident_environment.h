@@ -13,19 +13,19 @@
 
 namespace swimscope::sim {
 
-/// What our node is called when we join.
+/// Name of the local node in Join mode.
 inline constexpr std::string_view kLocalNodeName = "swimscope";
 
-/// Something that is really wrong, or really going on.
+/// A condition that actually exists in the cluster during a time range.
 struct InjectedCondition {
     diagnosis::CauseCode cause = diagnosis::CauseCode::Dead;
-    /// Any of them may be named; empty: whoever is named is right.
+    /// A finding may name any of these nodes. If empty, any node is accepted.
     std::vector<std::string> culprits;
     base::Instant from{};
     std::optional<base::Instant> until;
 };
 
-/// A cluster in which something goes wrong, and the truth about it.
+/// The simulated cluster of an incident, together with the conditions injected into it.
 class IncidentEnvironment {
 public:
     IncidentEnvironment(ClusterOptions options, std::uint64_t seed);
@@ -35,42 +35,42 @@ public:
     base::Random& random() { return m_random; }
     const RunLog& log() const { return m_log; }
     RunLog& log() { return m_log; }
-    /// "us" for an outside machine.
+    /// Returns the host's name, or "us" for an attached machine.
     std::string name(HostId host) const {
         return isAttached(host) ? "us" : m_cluster.host(host).name();
     }
 
-    /// Applies a fault and tells it.
+    /// Logs and applies a fault.
     void applyFault(const Fault& fault);
-    /// Does something that much later.
+    /// Runs `callback` after `delay`.
     void schedule(base::Duration delay, std::function<void()> callback);
-    /// Members that run and that nobody has picked yet.
+    /// Returns the running hosts that are not reserved.
     std::vector<HostId> availableHosts() const;
-    /// One of them; the last member when none is left.
+    /// Reserves and returns a random available host, or the last host if none is available.
     HostId pickHost();
-    /// Nobody will pick this one.
+    /// Excludes a host from pickHost().
     void reserve(HostId host);
-    /// All that run.
+    /// Returns the hosts that are running and neither paused nor leaving.
     std::vector<HostId> runningHosts() const;
 
-    /// It is so from now on. Returns its number.
+    /// Records that a condition starts now, and returns its index.
     std::size_t beginCondition(diagnosis::CauseCode cause, const std::vector<HostId>& culprits);
     void endCondition(std::size_t condition);
     const std::vector<InjectedCondition>& conditions() const { return m_conditions; }
 
-    /// Touched by the incident itself, as opposed to ordinary life.
+    /// Marks a host as affected by the incident, as opposed to routine activity.
     void markAffected(HostId host);
     bool isAffected(HostId host) const;
 
-    /// Nothing reaches us: what we know is past.
+    /// True while the poller cannot reach any node, so its data is stale.
     bool connectionLost = false;
-    /// One side of a split, or one of two clusters.
+    /// One group of a partition, or one of two separate clusters.
     std::vector<HostId> partitionGroup;
-    /// Where we begin to look; drawn where it is empty.
+    /// Seed addresses for the poller. If empty, they are chosen at random.
     std::vector<std::string> seeds;
-    /// From the strike to the end of all looking.
+    /// Time from fault injection to the end of the incident.
     base::Duration duration{};
-    /// Told everything that is done, in the words of a script.
+    /// Called with every applied fault, in script syntax.
     std::function<void(const std::string&)> logAction;
 
 private:

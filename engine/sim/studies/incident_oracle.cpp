@@ -13,14 +13,14 @@ namespace {
 
 using diagnosis::CauseCode;
 
-/// Those whom a finding holds to be the cause; all that it names when it does not say.
+/// Returns the nodes that a finding blames, or all its nodes if it blames none in particular.
 std::span<const std::string> culpritsOf(const diagnosis::Finding& finding) {
     const std::span<const std::string> nodes(finding.nodes);
     return finding.culpritCount == 0 ? nodes
                                      : nodes.first(std::min(finding.culpritCount, nodes.size()));
 }
 
-/// The member about whom a node changed its mind for the worse; nothing otherwise.
+/// Returns the name of the member in a Suspected or Died event, or nullopt for other events.
 std::optional<std::string_view> suspectedOrDeadName(const swim::Event& event) {
     if (const auto* suspected = std::get_if<swim::Suspected>(&event)) {
         return suspected->member.name();
@@ -82,7 +82,7 @@ bool IncidentOracle::isReportedAlive(HostId subject) const {
     });
 }
 
-/// A running member does not list it.
+/// Returns true if a running node recently did not list the host.
 bool IncidentOracle::isMissing(const HostHistory& history) const {
     const std::string name = m_env.name(idOf(history));
     const auto running = m_env.runningHosts();
@@ -97,7 +97,7 @@ HostId IncidentOracle::idOf(const HostHistory& history) const {
     return static_cast<HostId>(&history - m_hosts.data() + 1);
 }
 
-/// None passed between it and several others, for a while.
+/// Returns true if the host is affected and UDP was recently blocked between it and several peers.
 bool IncidentOracle::hasPacketLoss(const HostHistory& history) const {
     const HostId host = idOf(history);
     const auto partners = std::count_if(m_cut.begin(), m_cut.end(), [&](const auto& cut) {
@@ -205,7 +205,7 @@ bool IncidentOracle::isAccurateFor(CauseCode cause, const HostHistory& history) 
             return isRecent(history.isSuspected) || isMissing(history);
         case CauseCode::FalseSuspicions:
             return isRecent(history.lastFalseSuspicion);
-        // What follows from a cause is so as well, about whom it strikes.
+        // Secondary effects of a cause also count as true for the affected hosts.
         case CauseCode::PacketLoss:
             return hasPacketLoss(history);
         case CauseCode::Isolated:
@@ -234,7 +234,7 @@ bool IncidentOracle::isAccurate(const diagnosis::Finding& finding) const {
         return true;
     }
     const auto named = culpritsOf(finding);
-    // That somebody is wrong about a member now and then is a remark and no accusation.
+    // An occasional false suspicion by an unaffected node justifies only an info finding.
     const auto isAffected = [this](const std::string& name) {
         const HostId host = m_env.cluster().find(name);
         return host != kNoHost && m_env.isAffected(host);
@@ -247,7 +247,7 @@ bool IncidentOracle::isAccurate(const diagnosis::Finding& finding) const {
     return !named.empty() && std::all_of(named.begin(), named.end(), [&](const std::string& name) {
         const HostHistory* history = find(name);
         if (history == nullptr) {
-            // Its process goes by another name now.
+            // The process now runs under a different name.
             return m_observedNames.contains(name) &&
                    (finding.cause == CauseCode::Dead || finding.cause == CauseCode::Unreachable ||
                     finding.cause == CauseCode::Suspected);
@@ -264,7 +264,7 @@ bool IncidentOracle::isUnobservable() const {
         if (m_env.isAffected(host)) {
             affected.push_back(host);
         }
-        // That we know ourselves tells nothing of the other side.
+        // Observing the local node reveals nothing about the other group.
         if (std::find(side.begin(), side.end(), host) == side.end() &&
             m_env.name(host) != kLocalNodeName) {
             otherGroup.push_back(host);
@@ -291,7 +291,7 @@ IncidentOracle::Score IncidentOracle::scoreVerdict(
         !m_observedNames.contains(m_env.name(host))) {
         return Score::NotCounted;
     }
-    // Who left and is forgotten needs no row.
+    // A member that left and was reaped need not be listed.
     const bool right = reportedStatus == nullptr
                            ? history.state == ActualState::Left
                            : isVerdictCorrect(history, reportedStatus->nodeVerdict());

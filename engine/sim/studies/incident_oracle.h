@@ -12,60 +12,63 @@
 
 namespace swimscope::sim {
 
-/// Tells whether what is said about a stage is so. Has to be told everything that its nodes report,
-/// and to look at it every second.
+/// Decides whether findings and verdicts match the actual state of an incident. It must receive all
+/// node events, and tick() must be called every second.
 class IncidentOracle {
 public:
-    /// Whoever tells something may be late by `grace`: what was so that short a time ago is so.
+    /// `grace` allows for detection delay: a statement counts as true if it was true within that
+    /// time.
     IncidentOracle(const IncidentEnvironment& env, AccessMode mode, base::Duration grace)
         : m_env(env), m_mode(mode), m_grace(grace) {}
 
     void onEvent(const events::EventRecord& record);
     void tick();
-    /// What an answered table lists could be known from then on.
+    /// Records that a polled member list contained this name, so the diagnosis can know about it.
     void markObserved(const std::string& name) { m_observedNames.insert(name); }
-    /// Nobody told us of any member that the incident touches: who comes after the cluster has
-    /// forgotten it cannot know.
+    /// Returns true if no polled member list has contained an affected member, for example because
+    /// it was reaped before polling started.
     bool isUnobservable() const;
 
     bool isAccurate(const diagnosis::Finding& finding) const;
-    /// Nothing proves that the member is gone: it runs.
+    /// Returns true if the member's process is running, so it must not be removed.
     bool isRunning(const std::string& name) const;
 
     enum class Score : std::uint8_t { Correct, Wrong, NotCounted };
-    /// A member's verdict; nothing when it has no row. Not counted where the truth is so young that
-    /// nobody can have learnt it, or where nobody ever told of the member.
+    /// Scores the verdict for a host. `reportedStatus` is null if the diagnosis does not list it.
+    /// Returns NotCounted if the host's state changed too recently to be detected, or if the host
+    /// was never observed.
     Score scoreVerdict(HostId host, const diagnosis::MemberStatus* reportedStatus) const;
-    /// In one word, what is so.
+    /// Returns a short name for the host's actual state.
     const char* actualStateName(HostId host) const;
 
 private:
     enum class ActualState : std::uint8_t {
-        NotCounted,  ///< never started, under another name, or it said goodbye and goes on
+        NotCounted,  ///< Never started, renamed, or still running after a leave.
         Alive,
         Unresponsive,
         Dead,
         Left,
-        Unobservable,  ///< nothing reaches us
+        Unobservable,  ///< The poller cannot reach any node.
     };
     struct HostHistory {
         ActualState state = ActualState::NotCounted;
-        /// A process runs there under the host's own name.
+        /// True if a process is running under the host's own name.
         bool running = false;
         base::Instant since{};
-        /// The last moments at which each was so; the start of time is never.
+        /// The last time at which each condition held. The zero instant means never.
         base::Instant lastUnreachable{};
         base::Instant lastDead{};
         base::Instant isSuspected{};
-        /// The incident is about it, and most others did not hold it alive; and when they began to.
+        /// The last time at which a majority did not report this affected host as alive, whether
+        /// that is still the case, and how often it has started.
         base::Instant isDownForMajority{};
         bool isMajorityDown = false;
         std::size_t downCount = 0;
-        /// It was gone, and somebody held it alive.
+        /// The last time at which the host was dead or had left but was still reported alive.
         base::Instant lastStaleAlive{};
-        /// Somebody did not list it; looked at when that matters.
+        /// The last time at which a running node did not list the host. Updated on demand.
         mutable base::Instant lastUnlisted{};
-        /// It held somebody suspect or dead who ran.
+        /// The last time at which the host reported a running node as suspect or dead.
         base::Instant lastFalseSuspicion{};
         base::Instant lastRestart{};
         std::uint32_t generation = 0;
@@ -92,7 +95,7 @@ private:
     AccessMode m_mode;
     base::Duration m_grace;
     std::vector<HostHistory> m_hosts;
-    /// Pairs between which a datagram did not pass one way or the other, and when it last did not.
+    /// Host pairs with UDP blocked in at least one direction, and the last time it was blocked.
     std::map<std::pair<HostId, HostId>, base::Instant> m_cut;
     std::set<std::string> m_observedNames;
 };

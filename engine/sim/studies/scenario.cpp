@@ -14,7 +14,7 @@ namespace {
 using diagnosis::CauseCode;
 using namespace std::chrono_literals;
 
-/// These hear only each other, and so do all others, newcomers included.
+/// Returns a partition that separates `hosts` from all remaining hosts, including ones added later.
 Partition isolate(std::vector<HostId> hosts) {
     Partition partition;
     partition.groups.push_back(std::move(hosts));
@@ -35,8 +35,8 @@ void pauseNode(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::Hung, {target});
 }
 
-/// At least two on each side, who stay: one alone would be cut off. Our own node is on the side of
-/// the rest, where we look from.
+/// Partitions the cluster with at least two reserved hosts in each group, because a single host
+/// would count as isolated. The local node stays in the remaining group.
 void partitionCluster(IncidentEnvironment& env) {
     std::vector<HostId> hosts = env.runningHosts();
     std::erase(hosts, env.cluster().find(std::string(kLocalNodeName)));
@@ -54,7 +54,7 @@ void partitionCluster(IncidentEnvironment& env) {
     env.partitionGroup = hosts;
     env.applyFault(isolate(hosts));
     env.beginCondition(CauseCode::Partition, {});
-    // Each of the smaller side is cut off from most.
+    // Each host in the smaller group is also isolated from the majority.
     const bool larger = 2 * hosts.size() > all.size();
     const auto rest = all.begin() + static_cast<std::ptrdiff_t>(hosts.size());
     env.beginCondition(CauseCode::Isolated, larger ? std::vector<HostId>(rest, all.end()) : hosts);
@@ -67,8 +67,8 @@ void isolateNode(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::Isolated, {target});
 }
 
-/// Cut off until most suspect it, back before it is declared dead, and again: whoever is dead for
-/// all stays cut off, because nobody tells it.
+/// Repeatedly isolates a node until most peers suspect it, and reconnects it before it is declared
+/// dead. A node that all peers consider dead gets no more gossip and would stay isolated.
 void flap(IncidentEnvironment& env, HostId target) {
     const swim::Options& node = env.cluster().options().node;
     const base::Duration suspicion =
@@ -92,12 +92,12 @@ void startFlapping(IncidentEnvironment& env) {
 void addPacketLoss(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
-    // Streams still get through.
+    // TCP still gets through.
     env.applyFault(SetLoss{{target, kNoHost}, 0.25 + 0.15 * env.random().unit()});
     env.beginCondition(CauseCode::PacketLoss, {target});
 }
 
-/// Whoever does not ask by stream when a datagram is lost accuses those who live.
+/// Without the TCP fallback ping, a node suspects healthy peers whenever UDP is lost.
 void turnOffTcpPings(ClusterOptions& options, base::Random&) {
     options.nodeOverrides[kPreparedHost] = options.node;
     options.nodeOverrides[kPreparedHost].disableTcpPings = true;
@@ -127,15 +127,15 @@ void breakOneWay(IncidentEnvironment& env) {
 void slowDown(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
-    // Far from what is usual at its timing, and not so far that it seems dead.
+    // Choose a latency well above normal for this timing, but low enough that probes still succeed.
     const base::Duration far = env.cluster().options().node.probeTimeout / 8;
     const base::Duration least = std::max<base::Duration>(far, 40ms);
     env.applyFault(SetLatency{{target, kNoHost}, Latency::uniform(least, least + least / 5)});
     env.beginCondition(CauseCode::SlowLink, {target});
 }
 
-/// A second host whose node takes the name of one that runs. The others ignore it, so only who asks
-/// at its own address hears of it: that is where somebody looks who misses it.
+/// Adds a second host that uses the name of a running node. The cluster ignores it, so it is
+/// detectable only by polling its address, as an operator investigating the missing node would.
 void addDuplicateName(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
@@ -183,7 +183,7 @@ void beginVersionMismatch(IncidentEnvironment& env) {
 void encrypt(ClusterOptions& options, base::Random&) {
     options.secrets.keys = {base::Bytes(16, 1)};
 }
-/// All but one have learnt the new key and write with it.
+/// Rotates all nodes except one to a new primary key.
 void skipNodeInRotation(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
@@ -194,7 +194,7 @@ void skipNodeInRotation(IncidentEnvironment& env) {
             }
         }
     }
-    // Whoever starts anew meanwhile does so with the old key.
+    // No culprit is recorded, because any node that restarts also comes back with the old key.
     env.beginCondition(CauseCode::KeyMismatch, {});
 }
 
@@ -213,7 +213,7 @@ void runAgents(ClusterOptions& options, base::Random&) {
     options.agents = true;
     options.meta = [](HostId) { return apps::encodeTagMap({{"role", "web"}}); };
 }
-/// Others hold an order that it should leave, of a time before it last joined.
+/// Gives some agents a stale leave intent that was issued before the target last joined.
 void addStaleLeaveIntent(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
@@ -227,7 +227,7 @@ void addStaleLeaveIntent(IncidentEnvironment& env) {
     }
     env.beginCondition(CauseCode::StaleLeaveIntent, {target});
 }
-/// It leaves, and one agent goes on trying to reach it.
+/// Makes a node leave while one agent misses the leave message and keeps trying to reconnect.
 void missLeaveMessage(IncidentEnvironment& env) {
     const HostId leaver = env.pickHost();
     const HostId holder = env.pickHost();
@@ -239,7 +239,8 @@ void missLeaveMessage(IncidentEnvironment& env) {
         env.beginCondition(CauseCode::StaleMember, {leaver});
     });
 }
-/// Whoever starts anew has missed the events as well.
+/// Makes one agent miss user events. No culprit is recorded, because restarted agents miss them
+/// too.
 void missEvents(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
@@ -277,7 +278,7 @@ void stallGossip(IncidentEnvironment& env) {
     disable(env, Disable::Part::Gossip, CauseCode::GossipStalled);
 }
 
-/// The process dies every few seconds and comes back under a name that it has never had.
+/// Restarts the process every few seconds, each time under a new name.
 void crash(IncidentEnvironment& env, HostId target, int time) {
     Restart restart{target};
     restart.nodeName = env.name(target) + "-" + std::to_string(time);
@@ -289,7 +290,7 @@ void crashLoop(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
     crash(env, target, 1);
-    // Each of its names is right.
+    // Any of the node's names is accepted.
     env.beginCondition(CauseCode::CrashLoop, {});
 }
 
@@ -300,7 +301,7 @@ void restartAdvertising(IncidentEnvironment& env, HostId host, const base::Endpo
     env.applyFault(restart);
 }
 
-/// Streams to the one address get to each of two hosts in turn.
+/// Forwards TCP connections for one address to each of two hosts in turn.
 void alternateForwarding(IncidentEnvironment& env, base::Endpoint address, HostId current,
                          HostId other) {
     env.cluster().forward(address, current);
@@ -318,7 +319,7 @@ void shareAddress(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::DuplicateAddress, {target, other});
 }
 
-/// We know the cluster by an address that leads to another member each time.
+/// Gives the poller a seed address that alternates between two members.
 void addLoadBalancer(IncidentEnvironment& env) {
     const base::Endpoint frontend{base::IpAddress::v4(192, 0, 2, 50), kSimPort};
     alternateForwarding(env, frontend, env.pickHost(), env.pickHost());
@@ -337,7 +338,8 @@ void swapAddresses(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::SwappedAddresses, {host, other});
 }
 
-/// What is sent to the advertised address gets there, and what comes from there shows another.
+/// Traffic to the advertised address reaches the node, but its replies have a different source
+/// address.
 void hideBehindNat(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     const base::Endpoint outer{base::IpAddress::v4(198, 51, 100, 7), kSimPort};
@@ -352,7 +354,7 @@ void advertiseLoopback(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::BadAdvertiseAddress, {target});
 }
 
-/// Two agents whose disks were copied from one image.
+/// Gives two agents the same node ID, as if their disks were cloned from one image.
 void assignDuplicateId(ClusterOptions& options, base::Random&) {
     options.meta = [](HostId host) {
         const HostId image = host == kPreparedHost + 1 ? kPreparedHost : host;
@@ -368,11 +370,11 @@ void beginDuplicateId(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::DuplicateId, {kPreparedHost, kPreparedHost + 1});
 }
 
-/// Two clusters that have never met: the second half cannot join the first host.
+/// Starts the nodes unconverged, so that the second half can be kept from joining the first host.
 void startSeparately(ClusterOptions& options, base::Random&) {
     options.converged = false;
 }
-/// One joins the other; a packet may get lost.
+/// Joins one host to another, retrying in case of packet loss.
 void joinWithRetry(IncidentEnvironment& env, HostId host, HostId other) {
     if (!env.cluster().host(host).node().find(env.name(other))) {
         env.applyFault(JoinHosts{host, {other}});
@@ -386,7 +388,8 @@ void formTwoClusters(IncidentEnvironment& env) {
         second.push_back(id);
     }
     env.seeds = {env.cluster().host(1).address().toString()};
-    // Two may have been started by hand; it takes three of each to be told for clusters.
+    // Keep three nodes in each group, the minimum for a cluster. Two could have been started
+    // manually.
     for (HostId nth = 0; nth < 3; ++nth) {
         env.reserve(1 + nth);
         env.reserve(second.back() - nth);
@@ -410,7 +413,7 @@ void leaveAndKeepRunning(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::LeftButRunning, {target});
 }
 
-/// Our computer: where our watcher runs, and our node once we have joined.
+/// Returns the IDs that represent the local host: the poller and, in Join mode, the local node.
 std::vector<HostId> localHosts(const IncidentEnvironment& env) {
     std::vector<HostId> hosts{kFirstAttachedId};
     if (const HostId node = env.cluster().find(std::string(kLocalNodeName)); node != kNoHost) {
@@ -419,7 +422,7 @@ std::vector<HostId> localHosts(const IncidentEnvironment& env) {
     return hosts;
 }
 
-/// Nothing gets to us any more, and nothing from us to anybody.
+/// Drops all traffic to and from the local host.
 void disconnectLocalHost(IncidentEnvironment& env) {
     for (const HostId host : localHosts(env)) {
         env.applyFault(Block{{host, kNoHost}, Transport::Datagram});
@@ -429,7 +432,7 @@ void disconnectLocalHost(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::ConnectionLost, {});
 }
 
-/// The firewall of our own computer lets nothing out, and the system says so.
+/// Makes the local firewall reject all outgoing traffic with an error.
 void enableLocalFirewall(IncidentEnvironment& env) {
     for (const HostId host : localHosts(env)) {
         Block firewall{{host, kNoHost}};
@@ -443,23 +446,24 @@ void enableLocalFirewall(IncidentEnvironment& env) {
 struct EquivalentCause {
     CauseCode actual;
     CauseCode diagnosed;
-    /// Told apart above this level.
+    /// The highest mode in which the two causes are indistinguishable.
     AccessMode maxMode;
 };
-/// Each with the reason why no byte tells the two apart.
+/// Pairs of causes that cannot be distinguished from the available data.
 constexpr EquivalentCause kEquivalents[] = {
-    // Both take a stream and say nothing; only a ping by datagram tells them apart.
+    // Both accept a TCP connection and never reply. Only a UDP ping distinguishes them.
     {CauseCode::GossipStalled, CauseCode::Hung, AccessMode::ObserveTcp},
-    // A member accuses others because no datagram of theirs reaches it: one thing with two names.
+    // The node suspects its peers because their UDP packets do not reach it, so both codes describe
+    // the same fault.
     {CauseCode::FalseSuspicions, CauseCode::UdpBlocked, AccessMode::Join},
-    // After a while they lose it as well, and it is cut off from all gossip.
+    // Eventually its peers mark the node dead as well, and it stops receiving gossip.
     {CauseCode::FalseSuspicions, CauseCode::Isolated, AccessMode::ObserveTcp},
     {CauseCode::FalseSuspicions, CauseCode::Flapping, AccessMode::ObserveTcp},
 };
 
 }  // namespace
 
-/// One after the other, each away for a few seconds, so that the last returns when all is over.
+/// Each host is down for a few seconds. The restarts are spread over the whole incident.
 void rollingRestart(IncidentEnvironment& env) {
     const std::vector<HostId> hosts = env.availableHosts();
     for (const HostId host : hosts) {
@@ -502,7 +506,7 @@ const std::vector<Scenario>& scenarios() {
          .inject = causeFalseSuspicions,
          .minNodes = 6,
          .configure = turnOffTcpPings},
-        // Each is pinged in turn, so the more there are the longer it takes.
+        // Members are pinged in turn, so detection takes longer in larger clusters.
         {.cause = CauseCode::PacketLoss,
          .minMode = AccessMode::Observe,
          .inject = addPacketLoss,
@@ -573,7 +577,7 @@ const std::vector<Scenario>& scenarios() {
          .inject = sendPlaintext,
          .minNodes = 5,
          .configure = startEncryptionRollout},
-        // Two answers of everybody, each after news had time to travel.
+        // Detection needs two polls of every node, each after gossip has had time to spread.
         {.cause = CauseCode::StateDiverged,
          .inject = missEvents,
          .minNodes = 5,

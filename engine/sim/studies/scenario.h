@@ -13,43 +13,43 @@
 
 namespace swimscope::sim {
 
-/// The members that Scenario::configure makes different; this one, and the next where it takes two.
+/// The host that Scenario::configure modifies. Scenarios that need two hosts also use the next one.
 inline constexpr HostId kPreparedHost = 2;
 
-/// How a cause of the catalogue is made, and what is then true.
+/// Describes how to inject one diagnosable cause into a simulated cluster.
 struct Scenario {
     diagnosis::CauseCode cause = diagnosis::CauseCode::Dead;
-    /// The lowest contact level at which a byte tells of it.
+    /// The least intrusive access mode in which the cause is detectable.
     AccessMode minMode = AccessMode::ObserveTcp;
     void (*inject)(IncidentEnvironment& env) = nullptr;
-    /// Members that it takes.
+    /// Minimum cluster size.
     std::size_t minNodes = 3;
-    /// Where every pair has to be measured, more would take longer than anybody waits.
+    /// Maximum cluster size. Lower for causes that require measuring every pair, which is slow.
     std::size_t maxNodes = 60;
-    /// What has to be so before the members start.
+    /// Adjusts the cluster options before the nodes start. May be null.
     void (*configure)(ClusterOptions& options, base::Random& random) = nullptr;
-    /// What is done when they have started, before anybody looks.
+    /// Runs after the nodes have started and before polling starts. May be null.
     void (*setUp)(IncidentEnvironment& env) = nullptr;
-    /// It is so from the start; otherwise it strikes at a moment of its own.
+    /// True if the cause exists from the start. Otherwise it is injected at a random time.
     bool presentFromStart = false;
-    /// Who comes late cannot know.
+    /// True if the cause is detectable only when polling starts before the injection.
     bool needsEarlyPolling = false;
-    /// So much longer than a failure takes to be detected does it take to show, where members probe
-    /// once a second; as many times longer as they probe more seldom.
+    /// Extra time that the cause needs to become visible, beyond normal failure detection. It
+    /// assumes a 1 s probe interval and is scaled for longer ones.
     base::Duration extraDelay{};
 };
 
 const std::vector<Scenario>& scenarios();
-/// Members that are started anew one after the other, which is ordinary life as well.
+/// Restarts the available hosts one at a time. Also used as routine activity.
 void rollingRestart(IncidentEnvironment& env);
-/// Nothing for a cause that the simulator cannot make.
+/// Returns the scenario for a cause, or null if the simulator cannot inject it.
 const Scenario* findScenario(diagnosis::CauseCode cause);
 
-/// The key that a rotation brings, which we know as well as the old one.
+/// Returns the new key used in key rotation scenarios. The poller has both keys.
 base::Bytes rotatedKey();
 
-/// The codes that are as right as the true one because no byte tells the two apart at this level;
-/// the true one first.
+/// Returns the cause codes accepted as correct: the true cause first, then those indistinguishable
+/// from it in this mode.
 std::vector<diagnosis::CauseCode> acceptedCauses(diagnosis::CauseCode cause, AccessMode mode);
 
 }  // namespace swimscope::sim

@@ -8,20 +8,21 @@
 
 namespace swimscope::sim {
 
-/// Rows of numbers under named columns. An infinite time: it never came to that.
+/// A table of numbers with named columns. An infinite time means that the condition was never
+/// reached.
 struct StudyTable {
     std::string title;
     std::vector<std::string> columns;
     std::vector<std::vector<double>> rows;
-    /// Words for the first column, where its numbers only count rows; empty otherwise.
+    /// Row labels that replace the first column if it only holds row numbers. Empty otherwise.
     std::vector<std::string> labels = {};
 };
 
-/// Lines over a common axis.
+/// A line chart with a shared x axis.
 struct StudyChart {
     struct Line {
         std::string name;
-        /// Theory, as opposed to what was measured.
+        /// True for a theoretical curve, false for measured data.
         bool theoretical = false;
         std::vector<std::pair<double, double>> points;
     };
@@ -33,38 +34,39 @@ struct StudyChart {
     std::vector<Line> lines;
 };
 
-/// What an experiment of the papers gave, with the settings that repeat it.
+/// The result of reproducing an experiment from a paper, with the settings needed to repeat it.
 struct StudyResult {
     std::string name;
     std::vector<std::pair<std::string, std::string>> settings;
     std::vector<StudyTable> tables;
     std::vector<StudyChart> charts;
-    /// The few numbers that sum it up.
+    /// Named summary metrics.
     std::vector<std::pair<std::string, double>> metrics;
 };
 
-/// Told now and then: the share done, between 0 and 1, and what is being done.
+/// Progress callback. Receives the completed fraction (0 to 1) and a description of the current
+/// step.
 using StudyProgress = std::function<void(double fraction, const std::string& step)>;
 
 struct StudyOptions {
     std::uint64_t seed = 1;
-    /// A small version that takes seconds, for whoever wants to see the shape of the result.
+    /// Runs a reduced version that takes seconds and shows only the trend.
     bool quick = false;
 };
 
-/// SWIM (DSN 2002): time to the first detection of a failure against e/(e-1) periods and its bound
-/// with round-robin probing, and messages per member and period, from 8 to 1,024 members.
+/// Reproduces SWIM (DSN 2002) for 8 to 1,024 members. Measures the time to first detection,
+/// compared with e/(e-1) periods and the round-robin bound, and the messages per member and period.
 StudyResult runSwimStudy(const StudyOptions& options, const StudyProgress& progress);
 
-/// How news spreads by gossip, against the dissemination formula, for 32 to 4,096 members and
-/// losses of 0 to 30 %, and what the retransmit limit does to it.
+/// Compares gossip dissemination with the theoretical formula for 32 to 4,096 members and 0 to 30%
+/// packet loss, and measures the effect of the retransmit limit.
 StudyResult runDisseminationStudy(const StudyOptions& options, const StudyProgress& progress);
 
-/// Lifeguard (arXiv 1707.00788): false positives and latency with slow members, for SWIM, each
-/// component alone, and all together.
+/// Reproduces Lifeguard (arXiv 1707.00788). Measures false positives and detection latency with
+/// slow members for plain SWIM, each Lifeguard component alone, and all components together.
 StudyResult runLifeguardStudy(const StudyOptions& options, const StudyProgress& progress);
 
-/// The value below which the share `quantile` (0 to 1) of `values` lies; 0 without values.
+/// Returns the given quantile (0 to 1) of `values`, or 0 if there are none.
 double computeQuantile(std::vector<double> values, double quantile);
 double computeMean(const std::vector<double>& values);
 

@@ -13,7 +13,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// When each host heard the news, which is new metadata of one host.
+/// Records when each host receives a metadata update.
 class UpdateRecorder final : public RunListener {
 public:
     void onEvent(const events::EventRecord& record) override {
@@ -25,9 +25,10 @@ public:
     std::vector<base::Instant> times;
 };
 
-/// How one piece of news spread.
+/// Measurements of how one update spread.
 struct SpreadTrial {
-    /// Seconds after the news at which each host heard it, in order; the first is the teller.
+    /// Seconds until each host received the update, in ascending order. The first entry is the
+    /// origin.
     std::vector<double> seconds;
     std::size_t members = 0;
     double messages = 0;
@@ -36,7 +37,8 @@ struct SpreadTrial {
         const auto informedEnd = std::upper_bound(seconds.begin(), seconds.end(), after);
         return static_cast<double>(informedEnd - seconds.begin()) / static_cast<double>(members);
     }
-    /// When that share knew it; infinite when it never came to that.
+    /// Returns the seconds until the given fraction of members had the update, or infinity if it
+    /// was never reached.
     double timeToReach(double target) const {
         const auto count =
             static_cast<std::size_t>(std::ceil(target * static_cast<double>(members)));
@@ -45,8 +47,8 @@ struct SpreadTrial {
     }
 };
 
-/// Several pieces of news, one after the other. One alone is a matter of luck: 4,096 members can
-/// look faster than 1,024.
+/// Several consecutive trials. A single trial is too noisy: 4,096 members can appear faster than
+/// 1,024.
 struct SpreadTrials {
     std::vector<SpreadTrial> all;
 
@@ -70,7 +72,7 @@ struct SpreadTrials {
     }
 };
 
-/// New metadata of one host after the other, each when the one before is told to its end.
+/// Updates the metadata of one host per trial, waiting for each update to finish spreading.
 SpreadTrials runTrials(std::size_t nodes, double loss, std::uint32_t retransmitMult,
                        std::uint64_t seed, std::size_t times) {
     ClusterOptions options;
@@ -78,7 +80,8 @@ SpreadTrials runTrials(std::size_t nodes, double loss, std::uint32_t retransmitM
     options.seed = seed;
     options.converged = true;
     options.node.retransmitMult = retransmitMult;
-    // Gossip alone: no push/pull, and no probe that carries news or suspects the unlucky.
+    // Measure gossip alone. Disable push/pull and probes, which would also carry updates or raise
+    // suspicions.
     options.node.pushPullInterval = {};
     options.node.probeInterval = {};
     Cluster cluster(options);

@@ -11,7 +11,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Which parts of Lifeguard are on.
+/// Selects which Lifeguard components are enabled.
 struct Variant {
     const char* name;
     bool probe;
@@ -33,7 +33,7 @@ swim::Options makeOptions(const Variant& variant) {
     return options;
 }
 
-/// Counts deaths that nodes report, by whether subject and observer were slowed.
+/// Counts reported deaths, classified by whether the subject and the observer are slow members.
 class DeathCounter final : public RunListener {
 public:
     explicit DeathCounter(const Cluster& cluster, std::size_t slowed)
@@ -56,7 +56,7 @@ public:
 
     std::uint64_t falsePositives = 0;
     std::uint64_t falsePositivesAtHealthy = 0;
-    /// When healthy members learned of the death of each slow one.
+    /// For each slow member, the times at which healthy members marked it dead.
     std::map<HostId, std::vector<base::Instant>> detectionTimes;
 
 private:
@@ -126,7 +126,7 @@ void accumulate(SlowRun& sum, const SlowRun& item) {
     sum.lastSeconds.insert(sum.lastSeconds.end(), item.lastSeconds.begin(), item.lastSeconds.end());
 }
 
-/// Members that stop and go for a while, as an overloaded machine does.
+/// Settings in which members block and resume repeatedly, like an overloaded host.
 std::vector<SlowSetting> intervalSettings(bool quick) {
     if (quick) {
         return {{32, 2, 16s, 1ms, 60s}, {32, 4, 16s, 1ms, 60s}, {32, 8, 16s, 1ms, 60s}};
@@ -143,7 +143,7 @@ std::vector<SlowSetting> intervalSettings(bool quick) {
     return settings;
 }
 
-/// Members that stop once, for longer than any suspicion lasts.
+/// Settings in which members block once, for longer than the maximum suspicion timeout.
 std::vector<SlowSetting> thresholdSettings(bool quick) {
     if (quick) {
         return {{32, 4, 60s, 1h, 60s}};

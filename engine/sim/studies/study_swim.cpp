@@ -11,7 +11,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Waits for the first suspicion of one host.
+/// Records the time of the first suspicion of one host.
 class SuspicionListener final : public RunListener {
 public:
     void expect(std::string name) {
@@ -41,14 +41,14 @@ ClusterOptions idleClusterOptions(std::size_t nodes, std::uint64_t seed) {
     return options;
 }
 
-/// Protocol periods that began between the end of a host and the probe that found it out. A probe
-/// takes one period to fail.
+/// Returns the number of protocol periods from a host's termination to the probe that detected it.
+/// A probe takes one period to fail.
 double periodsUntil(base::Duration suspectedAfter, base::Duration period) {
     const double waited = base::toSeconds(suspectedAfter - period) / base::toSeconds(period);
     return std::max(1.0, std::floor(waited) + 1.0);
 }
 
-/// Kills hosts of one cluster, one at a time, until so many were found out.
+/// Kills `kills` hosts one at a time and appends each detection time to `periods`.
 void detectFailures(std::size_t nodes, std::size_t kills, std::uint64_t seed,
                     std::vector<double>& periods) {
     ClusterOptions options = idleClusterOptions(nodes, seed);
@@ -74,13 +74,13 @@ void detectFailures(std::size_t nodes, std::size_t kills, std::uint64_t seed,
     cluster.removeListener(&listener);
 }
 
-/// Datagrams a member sends in one idle period.
+/// Returns the number of UDP packets that a member sends per period in an idle cluster.
 double idleLoad(std::size_t nodes, std::uint64_t seed) {
     ClusterOptions options = idleClusterOptions(nodes, seed);
     options.node.pushPullInterval = {};
     Cluster cluster(options);
     constexpr int kPeriods = 60;
-    // The news of the start has to be told to its end first.
+    // Let the startup gossip finish first.
     cluster.runFor(60s);
     const Traffic before = cluster.traffic();
     cluster.runFor(options.node.probeInterval * kPeriods);
@@ -111,7 +111,7 @@ StudyResult runSwimStudy(const StudyOptions& options, const StudyProgress& progr
     traffic.lines = {{"measured", false, {}}, {"ping and ack", true, {}}};
     double done = 0;
     for (const std::size_t nodes : sizes) {
-        // Few of a cluster are killed, so that nearly all members are alive all the time.
+        // Kill only a few hosts per cluster, so that its size stays nearly constant.
         const std::size_t kills = std::max<std::size_t>(1, nodes / 16);
         std::vector<double> periods;
         for (std::uint64_t run = 0; periods.size() < target && run < target; ++run) {

@@ -14,8 +14,8 @@ void BranchFollower::restart(const Timeline& timeline) {
     m_run = std::make_unique<Execution>(timeline.script(), m_actions);
 }
 
-/// The same was done on the way here, and nothing else. An intervention at the very place where we
-/// are may still be to come.
+/// Returns true if the branch has exactly the same actions up to the current position. An action at
+/// that position may still be pending.
 bool BranchFollower::isConsistentWith(const Branch& branch) const {
     const auto& branchActions = branch.actions;
     const auto done = static_cast<std::ptrdiff_t>(m_appliedCount);

@@ -10,25 +10,27 @@
 
 namespace swimscope::sim {
 
-/// A second run along the present branch of a timeline, up to what is known of it, for whoever
-/// wants to look closer than the timeline's notes do. One thread, no clock.
+/// Replays the current branch of a timeline in a second run, up to the branch's known end, for
+/// analyses that need more detail than the timeline records. Single-threaded; uses no system clock.
 class BranchFollower {
 public:
-    /// Makes a run at the beginning of the present branch. Watchers of the former one are free.
+    /// Starts a new run at the beginning of the current branch. Listeners of the previous run are
+    /// detached.
     void restart(const Timeline& timeline);
-    /// Looks how far the branch is known. False when what was gone through did not happen on it, so
-    /// that only a restart helps.
+    /// Updates the known end of the branch. Returns false if the part already replayed is not on
+    /// the current branch, in which case restart() is required.
     bool sync(const Timeline& timeline);
-    /// Frees the run, which has gone as far as anybody wants; what it went through may still hold.
+    /// Destroys the run when it is no longer needed. sync() can still check whether the replayed
+    /// part is valid.
     void releaseRun() { m_run = nullptr; }
 
-    /// Null before the first restart and after end().
+    /// Returns the run, or null before the first restart() and after releaseRun().
     Execution* run() { return m_run.get(); }
-    /// True when the goal is reached. Only while there is a run.
+    /// Advances the run and returns true if the goal was reached. A run must exist.
     bool advance(const RunGoal& goal, std::uint64_t budget);
-    /// Where it is, or ended.
+    /// Returns the current position, or the last one if the run was released.
     const RunPosition& position() const { return m_position; }
-    /// The end of what is known.
+    /// Returns the furthest position that has been simulated on the branch.
     const RunPosition& knownEnd() const { return m_knownEnd; }
 
 private:
@@ -37,7 +39,7 @@ private:
     std::unique_ptr<Execution> m_run;
     BranchId m_branch = kNoBranch;
     std::vector<RecordedAction> m_actions;
-    /// How many of them have been done.
+    /// Number of actions applied so far.
     std::size_t m_appliedCount = 0;
     RunPosition m_position;
     RunPosition m_knownEnd;

@@ -14,30 +14,29 @@
 
 namespace swimscope::sim {
 
-/// Options by the names that scripts use, and "timing", with their values as a script says them.
+/// Option values in script syntax, keyed by script option name or "timing".
 using OptionMap = std::map<std::string, std::string>;
 
-/// The script with other options for every node, nodes with options of their own included. An error
-/// is one sentence.
+/// Parses the script with `options` applied to every node, including nodes with per-host overrides.
 base::Result<std::shared_ptr<const Script>> withOptions(std::string_view script,
                                                         const ScriptOverrides& overrides,
                                                         const OptionMap& options);
 
-/// A rival of the present run of a timeline: the same script and seed with other options, to which
-/// the same is done at the same virtual times. It follows the present run wherever that goes, in
-/// slices; where that went back, it begins again. One thread, no clock.
+/// Runs a variant of a timeline's current run with the same script and seed but different options.
+/// The same actions are applied at the same virtual times. The variant follows the current run
+/// incrementally and restarts if that run is rewound. Single-threaded; uses no system clock.
 class Comparison {
 public:
     Comparison(std::shared_ptr<const Script> variant, const OptionMap& options,
                const Timeline& timeline);
 
-    /// Looks where the present run is.
+    /// Updates the target position and actions from the timeline's current run.
     void sync(const Timeline& timeline);
-    /// Goes after it; true when it is there.
+    /// Advances the variant within the event budget. Returns true once it has caught up.
     bool advance(std::uint64_t budget);
-    /// Some option has another value than in the present run.
+    /// Returns true if any option differs from the current run.
     bool isDifferent() const { return !m_snapshot.differences.empty(); }
-    /// As both stand now.
+    /// Returns the current state of both runs.
     std::shared_ptr<const LabComparison> snapshot(const Timeline& timeline);
 
 private:
@@ -48,7 +47,7 @@ private:
     std::shared_ptr<const Script> m_script;
     LabComparison m_snapshot;
     std::unique_ptr<Execution> m_variant;
-    /// Interventions of the present run, and how many of them have been done here.
+    /// Actions of the current run, and how many of them the variant has applied.
     std::vector<RecordedAction> m_actions;
     std::size_t m_appliedCount = 0;
     BranchId m_branch = kNoBranch;

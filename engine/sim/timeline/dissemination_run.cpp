@@ -11,7 +11,7 @@ namespace swimscope::sim {
 
 namespace {
 
-/// When so large a share knew for the first time.
+/// Returns the first time at which the given fraction of members had the update.
 std::optional<base::Duration> timeToReach(const std::vector<CoverageSample>& samples,
                                           double fraction) {
     const auto found =
@@ -90,7 +90,7 @@ bool DisseminationRun::advance(std::uint64_t budget) {
         const bool reached = m_follower.advance(RunGoal::at(m_follower.knownEnd()), 1);
         afterEvent();
         if (reached) {
-            // The mark may lie on another branch, beyond the end of this one.
+            // The mark may be on another branch, beyond the end of this one.
             m_snapshot.notFound = !m_tracker->found();
             return true;
         }

@@ -11,16 +11,17 @@
 
 namespace swimscope::sim {
 
-/// Follows one update through a cluster: a run of its own goes along the present branch up to what
-/// is known of it, finds where the update began, and counts who knows it, against the formula. In
-/// slices; ends when the update has had its time. One thread, no clock.
+/// Measures how one update spreads. It replays the current branch in a separate run, finds where
+/// the update started, and counts the informed nodes for comparison with the theoretical curve. It
+/// advances incrementally and stops when the tracking time expires. Single-threaded; uses no system
+/// clock.
 class DisseminationRun {
 public:
     DisseminationRun(const Timeline& timeline, const Mark& mark);
 
-    /// Looks how far the branch is known.
+    /// Updates the known end of the branch, and restarts if the branch has diverged.
     void sync(const Timeline& timeline);
-    /// Goes on; true when there is nothing more to do for now.
+    /// Processes up to `budget` events. Returns true if there is currently nothing left to do.
     bool advance(std::uint64_t budget);
     std::shared_ptr<const LabDissemination> snapshot();
 
@@ -31,13 +32,13 @@ private:
     base::Duration horizon() const;
 
     Mark m_mark;
-    /// Outlives the run that it watches.
+    /// Declared first so that it outlives the run it listens to.
     std::unique_ptr<DisseminationTracker> m_tracker;
     BranchFollower m_follower;
     LabDissemination m_snapshot;
 };
 
-/// What the formula says for a cluster as it is now.
+/// Returns the theoretical dissemination curve for the cluster's current settings.
 SpreadTheory predictSpread(const Cluster& cluster, std::size_t members);
 
 }  // namespace swimscope::sim

@@ -9,7 +9,7 @@ namespace swimscope::sim {
 
 namespace {
 
-/// An intervention as its text says it, so that a run that was saved and opened is the same run.
+/// Formats and reparses an action, so that a run behaves the same after it is saved and loaded.
 base::Result<LabAction> roundTripAction(const LabAction& action) {
     const std::string text = formatAction(action);
     if (text.find('\n') != std::string::npos) {
@@ -79,7 +79,7 @@ void Execution::replayAction() {
     }
 }
 
-/// What the script claims of its end is checked there, though the run may go on.
+/// Checks the script's final assertions at its end time, even if the run continues.
 void Execution::finishScript(const RunGoal& goal, const std::optional<base::Instant>& event) {
     const base::Instant end{m_script->duration};
     if (m_finished || goal.until < end || (event && *event <= end)) {

@@ -18,8 +18,9 @@
 
 namespace swimscope::sim {
 
-/// How far a run shall go: whichever of the two is reached first. With a time, whatever was done at
-/// that very place is done too; with steps alone, what was done behind them waits.
+/// The point at which a run stops: a time or a step count, whichever is reached first. With a time,
+/// actions at exactly that position are applied too. With only a step count, actions after that
+/// step stay pending.
 struct RunGoal {
     base::Instant until = base::Instant::max();
     std::uint64_t steps = UINT64_MAX;
@@ -27,9 +28,9 @@ struct RunGoal {
     static RunGoal at(const RunPosition& position) { return {position.at, position.steps}; }
 };
 
-/// One execution of a script and of interventions at their places: the same script and
-/// interventions give the same trace, so a run is rewound by running another one. Advances in
-/// pieces, for whoever must look at something else now and then.
+/// One execution of a script plus lab actions at fixed positions. The same inputs produce the same
+/// trace, so a run is rewound by starting a new execution. It advances in bounded increments to
+/// keep the caller responsive.
 class Execution {
 public:
     using EventHandler = std::function<void(const events::EventRecord&)>;
@@ -44,27 +45,27 @@ public:
     const RunCurve& curve() const { return m_curve; }
     const ScriptPlayer& player() const { return m_player; }
     RunPosition position() const { return {m_cluster.steps(), m_cluster.now()}; }
-    /// When something happens next, interventions included.
+    /// Returns the time of the next event or action, or nullopt if there is none.
     std::optional<base::Instant> next() const;
 
-    /// Handles at most `budget` events; true when the goal is reached.
+    /// Processes at most `budget` events. Returns true if the goal was reached.
     bool advance(const RunGoal& goal, std::uint64_t budget);
-    /// Does it here, and forgets the interventions that would have come later. An error is one
-    /// sentence, and nothing has changed.
+    /// Applies an action at the current position and discards all later actions. On error, nothing
+    /// is changed.
     base::Status applyAction(const LabAction& action);
 
-    /// Those that are still to come are others; those that have been done stay.
+    /// Replaces the pending actions. Actions that were already applied are unchanged.
     void setActions(const std::vector<RecordedAction>& actions);
-    /// Those of the whole run, and how many of them have been done.
+    /// All actions of the run, and the number applied so far.
     const std::vector<RecordedAction>& actions() const { return m_actions; }
     std::size_t appliedCount() const { return m_appliedCount; }
-    /// Interventions that could not be done where they were said to belong.
+    /// Returns the errors of actions that could not be replayed at their recorded position.
     const std::vector<base::Phrase>& problems() const { return m_problems; }
 
-    /// Who looks closer than the notes do; the watcher is taken off before it goes.
+    /// Adds a listener for detailed analysis. It must be removed before it is destroyed.
     void addListener(RunListener* listener) { m_cluster.addListener(listener); }
     void removeListener(RunListener* listener) { m_cluster.removeListener(listener); }
-    /// Who hears the nodes from now on; nobody by default.
+    /// Sets the handler for node events. There is none by default.
     void setEventHandler(EventHandler handler) { m_log.setEventHandler(std::move(handler)); }
 
 private:

@@ -11,14 +11,14 @@
 #include "engine/base/time.h"
 #include "engine/sim/cluster/fault.h"
 
-/// What a person does to a run, and exactly where, so that the run can be had again.
+/// User actions on a run, recorded with their exact position so that the run can be replayed.
 namespace swimscope::sim {
 
-/// A datagram in the air that shall not arrive.
+/// Drops a UDP packet in flight.
 struct DropMessage {
     std::uint64_t serial = 0;
 };
-/// A datagram in the air that shall arrive later.
+/// Delays a UDP packet in flight.
 struct DelayMessage {
     std::uint64_t serial = 0;
     base::Duration delay{};
@@ -26,8 +26,8 @@ struct DelayMessage {
 
 using LabAction = std::variant<Fault, DropMessage, DelayMessage>;
 
-/// A place of a run: so many events handled, and the virtual time then, which may be later than
-/// that of the last event.
+/// A position in a run: the number of events processed and the virtual time, which may be later
+/// than the last event.
 struct RunPosition {
     std::uint64_t steps = 0;
     base::Instant at{};
@@ -41,19 +41,18 @@ struct RecordedAction {
 };
 
 bool isSameAction(const RecordedAction& a, const RecordedAction& b);
-/// The instant of the first intervention that two runs of one script do not share: they are the
-/// same up to there. Instant::max() when they share all.
+/// Returns the time of the first action that differs between two runs of a script, or
+/// Instant::max() if all are the same.
 base::Instant divergenceTime(const std::vector<RecordedAction>& a,
                              const std::vector<RecordedAction>& b);
 
-/// "12.345678901s": exact, and readable by scripts however long.
+/// Formats a duration exactly, as in "12.345678901s", in a form that scripts can parse.
 std::string formatExactSeconds(base::Duration duration);
 
-/// "kill n-0003", "drop 4711", "delay 4711 20ms". Hosts are called by their numbers, whatever their
-/// names are, so that the line can be read without the run.
+/// Formats an action, as in "kill n-0003", "drop 4711" or "delay 4711 20ms". Hosts always get their
+/// default names, so that the line can be parsed without the run.
 std::string formatAction(const LabAction& action);
-/// Reads that; an error is one sentence. A line that is about several hosts is no single
-/// intervention.
+/// Parses the output of formatAction(). A line that names several hosts is an error.
 base::Result<LabAction> readAction(std::string_view text);
 
 }  // namespace swimscope::sim

@@ -10,42 +10,43 @@
 #include "engine/sim/timeline/lab_action.h"
 #include "engine/sim/timeline/timeline.h"
 
-/// What a person does to a lab, as plain values. Each is answered by one outcome with its id.
+/// User commands for a lab, as plain values. Each produces one result with the command's ID.
 namespace swimscope::sim {
 
 struct ResumePlayback {};
 struct PausePlayback {};
-/// Goes on by `count` and stops.
+/// Advances by `count` units and then pauses.
 struct StepPlayback {
     enum class Unit : std::uint8_t { Event, ProbePeriod, GossipTick };
     Unit unit = Unit::Event;
     std::uint32_t count = 1;
 };
-/// Virtual seconds per second, 0.1 to 100.
+/// Sets the playback speed in virtual seconds per real second, from 0.1 to 100.
 struct SetSpeed {
     double factor = 1;
 };
-/// Stops, and goes to a time of a branch (kNoBranch: the present one), back or forth. What comes
-/// before it is not reported again; a resync tells how things stand there.
+/// Pauses and seeks forward or backward to a time on a branch (kNoBranch means the current one).
+/// Earlier events are not emitted again; a resync reports the state at the target.
 struct SeekTime {
     base::Instant to{};
     BranchId branch = kNoBranch;
 };
-/// The same by events: to the one before the present one, say.
+/// Like SeekTime, but seeks to an event count, for example to step back one event.
 struct SeekSteps {
     std::uint64_t steps = 0;
 };
 struct CancelSeek {};
-/// Where the future is known this begins a branch.
+/// Applies a lab action. If the current branch already extends past this position, a new branch is
+/// created.
 struct ApplyAction {
     LabAction action;
 };
-/// Whose reports are told: one node's, as if it were ours (observer 0), or everybody's under their
-/// own numbers for kNoHost. A resync follows.
+/// Selects the node whose events are emitted, as if it were the local node (observer 0). With
+/// kNoHost, all nodes' events are emitted under their own IDs. A resync follows.
 struct SetViewpoint {
     HostId host = kNoHost;
 };
-/// To the end of what is known of it.
+/// Switches to a branch and seeks to its end.
 struct SwitchBranch {
     BranchId branch = 1;
 };
@@ -55,33 +56,33 @@ struct RenameBranch {
 };
 struct UndoAction {};
 struct RedoAction {};
-/// Shows a datagram's content in the frame, until another is asked for; 0 for none.
+/// Includes a packet's decoded content in each frame until another is selected. Serial 0 clears the
+/// selection.
 struct InspectPacket {
     std::uint64_t serial = 0;
 };
-/// The present branch up to now as text; `done` is called on the engine thread.
+/// Serializes the current branch up to the current position. `done` is called on the engine thread.
 struct SaveRun {
     std::function<void(std::string text)> done;
 };
-/// Runs a second run of the same script and seed beside this one, with other options: by the names
-/// that scripts use, and "timing", each with its value as a script says it. Replaces the one
-/// before.
+/// Starts a comparison run with the same script and seed but different options, replacing any
+/// previous one. Keys are script option names or "timing", and values use script syntax.
 struct CompareWith {
     std::map<std::string, std::string> options;
 };
 struct StopComparing {};
-/// Shows in the frame how the update that began at a mark of the present branch spread: a belief,
-/// or a text or metadata that a node told all. Replaces the one before.
+/// Tracks the spread of the update that started at a mark on the current branch: a state change,
+/// broadcast or metadata update. Replaces the previously tracked update.
 struct TrackDissemination {
     Mark mark;
 };
-/// Lets a node tell everybody a text, which is an intervention, and follows it.
+/// Broadcasts a user message from a node, recorded as a lab action, and tracks its spread.
 struct StartBroadcast {
     HostId host = kNoHost;
 };
 struct StopTracking {};
-/// Shows in the frame what was said and believed about a host within a window of the present
-/// branch, as far as that is known. Replaces the one before; soon done where the window moves on.
+/// Traces the messages and reported states concerning one host within a time window of the current
+/// branch, up to the branch's end. Replaces the previous trace. Moving the window forward is fast.
 struct StartTrace {
     base::Instant from{};
     base::Instant to{};

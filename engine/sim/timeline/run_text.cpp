@@ -132,7 +132,7 @@ private:
                                         : base::phrase("above this line \"end\" is missing"))};
         }
         m_run.script = std::string(m_rest);
-        // Empty lines above, so that an error counts from the top of the file.
+        // Pad with empty lines so that error line numbers count from the top of the file.
         const std::string padded = std::string(m_line, '\n') + m_run.script;
         const auto script = readScript(padded, m_run.overrides);
         if (!script) {

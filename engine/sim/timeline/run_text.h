@@ -13,21 +13,21 @@
 
 namespace swimscope::sim {
 
-/// A run that can be carried away: what it was made from, what was done to it, how far it went and
-/// the trace hash that it had there.
+/// A run in exportable form: its script, its actions, its end position and the trace hash at that
+/// position.
 struct SavedRun {
-    /// Of the branch; one line.
+    /// Branch name; must be a single line.
     std::string name = "main";
-    /// Stronger than the script.
+    /// Values that override those in the script.
     ScriptOverrides overrides;
-    /// As the person wrote it; everything that is decided before the run stands in it.
+    /// The original script text, which defines the initial configuration.
     std::string script;
     std::vector<RecordedAction> actions;
     RunPosition end;
     std::uint64_t hash = 0;
 };
 
-/// A text that people read and compare:
+/// Serializes a run as readable text:
 ///
 ///     swimscope run 1
 ///     name kill n-0003 at 12.500 s
@@ -39,19 +39,20 @@ struct SavedRun {
 ///     nodes 50
 ///     ...
 ///
-/// An intervention and the end say how many events came before and the virtual time.
+/// The "intervention" and "end" lines give the event count and the virtual time.
 std::string writeRun(const SavedRun& run);
 
-/// Reads that; an error is one sentence that begins with "line N: ", for the script inside too.
+/// Parses the output of writeRun(). Errors, including those in the embedded script, start with
+/// "line N: ".
 base::Result<SavedRun> readRun(std::string_view text);
 
-/// The script of a run that readRun has read.
+/// Parses the script of a saved run with its overrides applied.
 base::Result<std::shared_ptr<const Script>> parseSavedScript(const SavedRun& run);
 
-/// Sixteen hexadecimal digits.
+/// Formats a hash as 16 hexadecimal digits.
 std::string formatHash(std::uint64_t hash);
 
-/// The run as it is where `run` stands now.
+/// Captures `run` up to its current position.
 SavedRun makeSavedRun(const Execution& run, std::string name, std::string script,
                       const ScriptOverrides& overrides);
 

@@ -14,27 +14,26 @@
 
 namespace swimscope::sim {
 
-/// Counted from 1 in the order in which branches came into being.
+/// Branches are numbered from 1 in order of creation.
 using BranchId = std::uint32_t;
 inline constexpr BranchId kNoBranch = 0;
 
-/// One way a run can go: the interventions that lead along it.
+/// One alternative history of a run, defined by its list of actions.
 struct Branch {
     BranchId id = kNoBranch;
     BranchId parent = kNoBranch;
-    /// Where it leaves its parent.
+    /// Position at which the branch diverges from its parent.
     RunPosition fork;
     std::string name;
     std::vector<RecordedAction> actions;
-    /// The furthest place that has been seen of it.
+    /// The furthest position simulated on this branch.
     RunPosition end;
     std::vector<Mark> marks;
 };
 
-/// A run that can be gone back and forth in, and every way it has been made to go. Going back is
-/// running again from the start, so the same place of the same branch always has the same trace
-/// hash. Intervening where the future is known begins a new branch; at the end of what is known it
-/// goes on with the branch. One thread, no clock.
+/// A seekable run and all of its branches. Seeking backward replays from the start, so a position
+/// on a branch always has the same trace hash. An action applied before the end of a branch creates
+/// a new branch, while one applied at the end extends it. Single-threaded; uses no system clock.
 class Timeline {
 public:
     explicit Timeline(std::shared_ptr<const Script> script,
@@ -45,30 +44,33 @@ public:
     const Execution& run() const { return *m_run; }
     const std::vector<Branch>& branches() const { return m_branches; }
     const Branch& branch() const { return m_branches[m_branch - 1]; }
-    /// The end of what is known of the present branch.
+    /// Returns the furthest position simulated on the current branch.
     RunPosition end() const { return branch().end; }
-    /// Who hears the nodes; seeking is silent.
+    /// Sets the handler for node events. It is not called while seeking.
     void setEventHandler(Execution::EventHandler handler);
 
-    /// Goes on along the branch; true when the goal is reached. Not while seeking.
+    /// Advances along the current branch and returns true if the goal was reached. Must not be
+    /// called while seeking.
     bool advance(const RunGoal& goal, std::uint64_t budget);
 
-    /// Begins to go to another place of a branch; the present run stays until it is found. An error
-    /// when there is no such branch.
+    /// Starts seeking to a position on a branch. The current run stays available until the seek
+    /// completes. Returns an error if the branch does not exist.
     base::Status seek(BranchId branch, const RunGoal& goal);
     bool isSeeking() const { return m_seek.has_value(); }
-    /// Goes on seeking; true when done, whereupon the run is the one that was sought.
+    /// Continues the seek for up to `budget` events. Returns true when it is complete and run() is
+    /// at the target.
     bool advanceSeek(std::uint64_t budget);
-    /// How far the seeking is, from 0 to 1.
+    /// Returns the progress of the seek, from 0 to 1.
     double seekProgress() const;
-    /// Stays where it was, or where it got to when the way led forward.
+    /// Cancels the seek. A forward seek stays at the position it has reached; any other seek leaves
+    /// the position unchanged.
     void cancelSeek();
 
-    /// An error is one sentence, and nothing has changed.
+    /// Applies an action at the current position. On error, the run is unchanged.
     base::Status applyAction(const LabAction& action);
-    /// Begins to go to the place of the last intervention, in a branch without it.
+    /// Starts seeking to the position of the last action, on a branch without that action.
     base::Status undo();
-    /// Begins to go back to behind the intervention that was undone last.
+    /// Starts seeking to just after the most recently undone action.
     base::Status redo();
     bool canUndo() const { return m_run->appliedCount() > 0; }
     bool canRedo() const { return !m_undone.empty(); }
@@ -78,7 +80,7 @@ private:
     struct PendingSeek {
         BranchId branch = kNoBranch;
         RunGoal goal;
-        /// None: the present run goes forward.
+        /// The replay in progress, or null if the current run is being advanced instead.
         std::unique_ptr<Execution> run;
         RunPosition from;
     };
@@ -95,7 +97,7 @@ private:
     std::vector<Branch> m_branches;
     BranchId m_branch = kNoBranch;
     std::optional<PendingSeek> m_seek;
-    /// Branches and places of undone interventions, the latest last.
+    /// Stack of the branches and positions of undone actions.
     std::vector<std::pair<BranchId, RunPosition>> m_undone;
     Execution::EventHandler m_eventHandler;
 };

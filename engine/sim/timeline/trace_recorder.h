@@ -11,34 +11,34 @@
 
 namespace swimscope::sim {
 
-/// Makes the trace of a window: a run of its own goes along the present branch up to what is
-/// known of it, and everything that matters is written down on the way through the window. In
-/// slices; where the window moves on, it goes on from where it is. One thread, no clock.
+/// Builds the trace of a time window by replaying the current branch in a separate run and
+/// recording the relevant messages and states. It advances incrementally and reuses the run when
+/// the window moves forward. Single-threaded; uses no system clock.
 class TraceRecorder {
 public:
     TraceRecorder(const Timeline& timeline, const TraceWindow& window) : m_window(window) {
         restart(timeline);
     }
 
-    /// Another window or subject from now on.
+    /// Changes the window or the subject.
     void setWindow(const Timeline& timeline, const TraceWindow& window);
-    /// Looks how far the branch is known.
+    /// Updates the known end of the branch, and restarts if the branch has diverged.
     void sync(const Timeline& timeline);
-    /// Goes on; true when there is nothing more to do for now.
+    /// Processes up to `budget` events. Returns true if there is currently nothing left to do.
     bool advance(std::uint64_t budget);
-    /// The same one while there is nothing new.
+    /// Returns the trace. The same object is returned until the trace changes.
     std::shared_ptr<const MessageTrace> snapshot();
 
 private:
     bool canReuseRun(const TraceWindow& window) const;
     void restart(const Timeline& timeline);
-    /// From here on everything is written down; a little before the window, for what is under way
-    /// when it begins.
+    /// Returns the time at which recording starts. It is slightly before the window, to capture
+    /// messages already in flight.
     base::Instant recordingStart() const;
     RunGoal goal() const;
 
     TraceWindow m_window;
-    /// Outlives the run that it watches.
+    /// Declared first so that it outlives the run it listens to.
     std::unique_ptr<TraceCollector> m_collector;
     BranchFollower m_follower;
     bool m_done = false;

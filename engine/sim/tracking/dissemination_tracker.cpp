@@ -11,7 +11,7 @@ namespace swimscope::sim {
 
 namespace {
 
-/// Finds one message among those of a datagram.
+/// Searches the messages of a packet for the tracked update.
 class UpdateFinder final : public wire::PacketSink {
 public:
     UpdateFinder(UpdateKind kind, std::string_view name, std::uint32_t incarnation,
@@ -160,7 +160,7 @@ void DisseminationTracker::detectStart(HostId observer, const swim::Event& event
     m_found = m_tracking;
 }
 
-/// A refutation begins at whoever was doubted, before the first one else takes the doubt back.
+/// A refutation starts at the suspected node, before the first peer clears its suspicion.
 void DisseminationTracker::detectRefutationStart(HostId observer, const swim::Event& event) {
     const auto* answer = std::get_if<swim::SelfRefuted>(&event);
     if (answer != nullptr && observer == m_mark.host && m_cluster.now() <= m_mark.at) {
@@ -199,7 +199,7 @@ void DisseminationTracker::onMessageSent(const MessageView& message) {
 }
 
 void DisseminationTracker::onMessageLost(const MessageView& message) {
-    // What never got into the air was told all the same.
+    // A packet dropped at send time still counts as a transmission.
     if (m_tracking && m_readable && message.serial == 0 && message.kind != MessageKind::Stream) {
         m_transmissions += containsUpdate(message.bytes) ? 1 : 0;
     }
@@ -229,7 +229,7 @@ DisseminationTracker::UpdateStatus DisseminationTracker::classifyEntry(
         return UpdateStatus::Missing;
     }
     const bool newer = incarnation > m_incarnation;
-    // Whoever answers an accusation with a higher incarnation has heard it.
+    // If the subject refuted with a higher incarnation, it must have received the update.
     const UpdateStatus other =
         newer ? (host == m_mark.host ? UpdateStatus::Received : UpdateStatus::Superseded)
               : UpdateStatus::Missing;

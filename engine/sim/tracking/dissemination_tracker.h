@@ -11,18 +11,18 @@
 
 namespace swimscope::sim {
 
-/// Finds the update that begins at a mark of a run, and from then on who knows it. A belief is
-/// looked up in the tables of the nodes, since a node that never doubted hears a refutation without
-/// a word; a text is what nodes say that they received. It is one class because who knows the news
-/// follows from all that is sent, lost and done.
+/// Finds the update that starts at a timeline mark and tracks which nodes have received it. State
+/// updates are looked up in the member lists, because a node that never suspected the member emits
+/// no event for a refutation. User messages are tracked through events. Kept as one class because
+/// the set of informed nodes depends on all sent and lost packets and all faults.
 class DisseminationTracker final : public RunListener {
 public:
     DisseminationTracker(const Cluster& cluster, const Mark& mark);
 
-    /// After every event.
+    /// Updates the counts. Call this after every simulation event.
     void update();
 
-    /// The beginning has been found, and nothing that comes can move it.
+    /// Returns true once the start of the update has been determined for certain.
     bool found() const { return m_found; }
     UpdateKind kind() const { return m_kind; }
     HostId origin() const { return m_origin; }
@@ -30,12 +30,14 @@ public:
     const std::string& text() const { return m_text; }
     base::Instant startedAt() const { return m_startedAt; }
 
-    /// One for every change.
+    /// Returns one sample per change in coverage.
     const std::vector<CoverageSample>& samples() const { return m_samples; }
-    /// Those that know it, as counted last; the cluster may be gone by now.
+    /// Returns the hosts that had the update at the last count. Safe to call after the cluster is
+    /// destroyed.
     std::vector<HostId> informedHosts() const;
     std::uint32_t supersededCount() const { return m_superseded; }
-    /// Datagrams that told it; nothing where they cannot be read.
+    /// Returns the number of UDP packets that carried the update, or nullopt if packets are
+    /// encrypted or compressed.
     std::optional<std::uint64_t> transmissions() const {
         return m_readable ? std::optional(m_transmissions) : std::nullopt;
     }
@@ -56,7 +58,7 @@ private:
     UpdateStatus lookUpStatus(HostId host) const;
     UpdateStatus classifyEntry(HostId host, swim::State state, std::uint32_t incarnation) const;
     void markDirty(HostId host);
-    /// All hosts: who is there and who knows.
+    /// Recounts the running and informed hosts from scratch.
     void recount();
     void recordSample();
     bool containsUpdate(base::BytesView datagram);

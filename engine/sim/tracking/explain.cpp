@@ -24,13 +24,13 @@ struct Explainer {
         return node == context.name || node == context.nodeName;
     }
 
-    /// Who is found there, as people see it.
+    /// Returns the name of the node at an address, or the address itself if it is unknown.
     std::string displayName(const base::Endpoint& address) const {
         std::string name = context.nameAt ? context.nameAt(address) : std::string();
         return name.empty() ? address.toString() : name;
     }
 
-    /// When a suspicion that begins now ends in death, and how much sooner if others agree.
+    /// Describes when a new suspicion expires, and how much sooner it would with confirmations.
     Phrase describeTimeout(base::Instant deadline) const {
         const swim::Options& options = context.options;
         const std::uint32_t confirmations =
@@ -50,8 +50,8 @@ struct Explainer {
                             confirmations);
     }
 
-    /// Why a node suspects another by itself: its probe failed, or a table that it compared said
-    /// so.
+    /// Describes why the node itself raised a suspicion: a failed probe, or an entry received in a
+    /// push/pull.
     Phrase describeLocalCause(std::string_view node) const {
         if (!context.helpers) {
             return phrase("{0} suspects {1}, which is suspect or dead in a table that it got",
@@ -116,7 +116,8 @@ struct Explainer {
         if (isSelf(event.member.name())) {
             return makeExplanation(Rule::Join, phrase("{0} starts", context.name));
         }
-        // The first says nothing, and whoever begins to learn does not know the word yet.
+        // Omit the initial incarnation. It adds no information, and beginners do not know the term
+        // yet.
         if (event.member.incarnation <= 1) {
             return makeExplanation(Rule::Join,
                                    phrase("{0} takes {1} in", context.name, event.member.name()));

@@ -11,11 +11,11 @@
 #include "engine/swim/event.h"
 #include "engine/swim/options.h"
 
-/// Why something happened, made from the event's values and nothing else: the rule that fired, what
-/// it was decided by, and what comes next.
+/// Explains node events using only their data: the protocol rule that applied, its inputs, and what
+/// happens next.
 namespace swimscope::sim {
 
-/// Rules of SWIM, Lifeguard and memberlist by the name under which lessons know them.
+/// The SWIM, Lifeguard and memberlist rules that lessons refer to.
 enum class Rule : std::uint8_t {
     Join,
     Probe,
@@ -36,26 +36,28 @@ enum class Rule : std::uint8_t {
 struct Explanation {
     Rule rule = Rule::Probe;
     base::Phrase text;
-    /// What was said will happen then, unless something comes between.
+    /// Time of the predicted consequence, unless something prevents it.
     std::optional<base::Instant> deadline;
 };
 
-/// Who says it, and what it goes by.
+/// The node that emitted an event, and the settings needed to explain it.
 struct ExplainContext {
     std::string name;
     const swim::Options& options;
-    /// Rows of its table.
+    /// Size of the node's member list.
     std::size_t memberCount = 1;
     base::Instant now{};
-    /// Who is found at an address; empty for strangers. None: addresses speak for themselves.
+    /// Returns the node name at an address, or an empty string if it is unknown. If unset,
+    /// addresses are shown.
     std::function<std::string(const base::Endpoint&)> nameAt{};
-    /// Of a suspicion to which its own probe led: how many helpers that had asked.
+    /// For a suspicion caused by the node's own probe, the number of indirect probes it requested.
     std::optional<std::uint32_t> helpers = std::nullopt;
-    /// What its node is called, where that is not `name`.
+    /// Node name, if it differs from `name`.
     std::string nodeName = {};
 };
 
-/// Nothing for what no rule decides: messages, outcomes, refusals.
+/// Returns nullopt for events that no protocol rule explains: user messages, command results and
+/// rejections.
 std::optional<Explanation> explain(const swim::Event& event, const ExplainContext& context);
 
 }  // namespace swimscope::sim

@@ -28,7 +28,7 @@ void LabJournal::handleEvent(HostId observer, const swim::Event& event) {
     if (isDecision(event)) {
         m_decisions.keep(makeDecision(m_world, observer, event));
     }
-    // What a node says on its way out counts for nobody.
+    // Ignore the states reported by a node that is leaving.
     if (m_world.truth().host(observer).leaving) {
         return;
     }

@@ -20,7 +20,7 @@ namespace swimscope::sim {
 
 inline constexpr std::size_t kMessageKinds = static_cast<std::size_t>(MessageKind::Opaque) + 1;
 
-/// Datagrams by sim::MessageKind.
+/// UDP packet counts, indexed by sim::MessageKind.
 struct KindCounts {
     std::array<std::uint64_t, kMessageKinds> sent{};
     std::array<std::uint64_t, kMessageKinds> lost{};
@@ -28,38 +28,39 @@ struct KindCounts {
     bool operator==(const KindCounts&) const = default;
 };
 
-/// What a person wants to see of a cluster's life: marks on the time line, who believes what, what
-/// was sent and lost.
+/// Collects the history of a lab for display: timeline marks, reported states, decisions, and
+/// counts of sent and lost packets.
 class LabJournal {
 public:
-    /// The world outlives its notes.
+    /// `world` must outlive this object.
     explicit LabJournal(const LabWorld& world);
 
     const std::vector<Mark>& marks() const { return m_marks; }
     const StateTally& stateTally() const { return m_stateTally; }
     const KindCounts& counts() const { return m_counts; }
     const RecentDecisions& decisions() const { return m_decisions; }
-    /// Of all keys that the cluster began with or was given by faults.
+    /// Returns the numbering of all initial keys and all keys added by faults.
     const KeyNumbers& keys() const { return m_keys; }
 
     void handleEvent(HostId observer, const swim::Event& event);
     void handleFault(const Fault& fault);
-    /// A host has come, ours or a program from outside; whoever runs has yet to hear of it.
+    /// Records that a lab host or external node has started. If it is new, the running nodes do not
+    /// list it yet.
     void handleHostStarted(HostId newcomer);
-    /// A message was dropped or delayed by hand.
+    /// Adds a mark for a message that the user dropped or delayed.
     void markPacketAction() { addMark(MarkKind::Message, kNoHost); }
     void countSent(MessageKind kind) { ++m_counts.sent[static_cast<std::size_t>(kind)]; }
     void countLost(MessageKind kind) { ++m_counts.lost[static_cast<std::size_t>(kind)]; }
 
 private:
     void recordState(HostId observer, const swim::Member& member, swim::State state);
-    /// Before the belief is taken in: whether it is the first of its kind.
+    /// Adds a mark if this is the first report of the state. Call this before updating the tally.
     void markStateChange(HostId observer, HostId subject, swim::State state);
     void addMark(MarkKind kind, HostId host, HostId observer = kNoHost);
 
     const LabWorld& m_world;
     std::vector<Mark> m_marks;
-    /// Of each host the last mark about what others believe of it.
+    /// For each host, the kind of the last mark about its reported state.
     std::vector<MarkKind> m_lastStateMark;
     StateTally m_stateTally;
     KindCounts m_counts;

@@ -11,7 +11,8 @@ namespace swimscope::sim {
 
 namespace {
 
-/// By the address in the observer's table, because two may go by one name.
+/// Finds the hosts that an event is about. Uses the address in the observer's member list, because
+/// two hosts may share a name.
 struct SubjectFinder {
     const LabWorld& world;
     HostId observer;

@@ -15,43 +15,45 @@ namespace swimscope::sim {
 
 class LabWorld;
 
-/// Something that a node decided, with what is needed to explain it.
+/// A protocol decision of a node, with the context needed to explain it.
 struct Decision {
-    /// Counts the decisions of all nodes.
+    /// Sequence number across the decisions of all nodes.
     std::uint64_t number = 0;
     base::Instant at{};
     HostId observer = kNoHost;
-    /// Rows of the observer's table.
+    /// Size of the observer's member list.
     std::size_t memberCount = 1;
     swim::Event event;
-    /// Of a suspicion to which the observer's own probe led: how many helpers that had asked.
+    /// For a suspicion caused by the observer's own probe, the number of indirect probes it
+    /// requested.
     std::optional<std::uint32_t> helpers = std::nullopt;
-    /// Whom it is about besides the observer; kNoHost for nobody else.
+    /// Up to two other hosts that the decision concerns. Unused entries are kNoHost.
     std::array<HostId, 2> subjects{};
 };
 
-/// What a node says that it decided just now.
+/// Creates a Decision from an event that a node has just emitted.
 Decision makeDecision(const LabWorld& world, HostId observer, const swim::Event& event);
 
-/// Decision::helpers, known from what the observer decided just before. Null: nothing is known.
+/// Derives Decision::helpers from the observer's previous decision. `before` is null if there is
+/// none.
 std::optional<std::uint32_t> indirectProbeCount(const Decision* before, const Decision& now);
 
-/// What happens every second (answered probes, comparing of tables) has stores of its own, so that
-/// it drives nothing else out.
+/// Returns true for frequent events (answered probes and push/pulls). They are stored separately so
+/// that they do not evict rare ones.
 bool isRoutine(const swim::Event& event);
-/// Messages, outcomes and refusals are no decisions.
+/// Returns false for user messages, command results and rejections.
 bool isDecision(const swim::Event& event);
 
-/// What each node decided last, so that its reasons are known from any viewpoint and after any
-/// jump.
+/// Stores the latest decisions of every node, so that they can be explained from any viewpoint and
+/// after a seek.
 class RecentDecisions {
 public:
-    /// Of many nodes fewer decisions are kept of each.
+    /// The more hosts there are, the fewer decisions are stored per node.
     explicit RecentDecisions(std::size_t hosts);
 
-    /// Takes what is a decision, and counts it.
+    /// Numbers and stores a decision. Events that are not decisions are ignored.
     void keep(Decision decision);
-    /// Oldest first; of all nodes for kNoHost.
+    /// Returns the decisions of one node, or of all nodes for kNoHost, oldest first.
     std::vector<Decision> forObserver(HostId observer) const;
 
 private:
@@ -63,7 +65,7 @@ private:
     std::size_t m_maxRoutine;
     std::size_t m_maxRare;
     std::uint64_t m_lastNumber = 0;
-    /// By the index of the observer.
+    /// Indexed by the observer's host index.
     std::vector<NodeHistory> m_histories;
 };
 

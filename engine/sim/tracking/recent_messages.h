@@ -13,7 +13,8 @@
 namespace swimscope::sim {
 
 struct LabMessage {
-    /// 0 for what cannot be dropped or delayed: a piece of a stream, or lost already.
+    /// 0 for messages that cannot be dropped or delayed: TCP segments and packets dropped at send
+    /// time.
     std::uint64_t serial = 0;
     MessageKind kind = MessageKind::Opaque;
     HostId from = kNoHost;
@@ -25,17 +26,17 @@ struct LabMessage {
 
 LabMessage toLabMessage(const MessageView& message);
 
-/// The last messages that were sent. Most are in the air for less time than lies between two
-/// pictures of a lab, and would never be seen on one.
+/// Ring buffer of recently sent messages. Most messages arrive between two frames and would
+/// otherwise never be displayed.
 class RecentMessages {
 public:
     void add(const LabMessage& message);
-    /// Oldest first.
+    /// Returns the messages, oldest first.
     std::vector<LabMessage> all() const;
 
 private:
     std::vector<LabMessage> m_messages;
-    /// The oldest one, once there are kMaxRecentMessages.
+    /// Index of the oldest message once the buffer holds kMaxRecentMessages.
     std::size_t m_oldest = 0;
 };
 

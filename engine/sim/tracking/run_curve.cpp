@@ -54,7 +54,7 @@ void RunCurve::addPoint() {
 }
 
 void RunCurve::downsample() {
-    // The first stays: every rate begins there.
+    // Keep the first point, because it is the baseline for all rates.
     std::size_t count = 1;
     for (std::size_t i = 1; i < m_points.size(); i += 2) {
         CurvePoint point = m_points[std::min(i + 1, m_points.size() - 1)];

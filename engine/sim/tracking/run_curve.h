@@ -8,9 +8,8 @@
 
 namespace swimscope::sim {
 
-/// Watches one run and keeps its counts over virtual time, at most kMaxCurvePoints of them: when
-/// they are full, every second one goes and the rest lie twice as far apart. Keeps too how each
-/// kill was found out.
+/// Samples the counters of a run over virtual time. When kMaxCurvePoints is reached, every second
+/// point is dropped and the interval doubles. Also records how each killed node was detected.
 class RunCurve final : public RunListener {
 public:
     explicit RunCurve(Cluster& cluster);
@@ -18,14 +17,14 @@ public:
     RunCurve(const RunCurve&) = delete;
     RunCurve& operator=(const RunCurve&) = delete;
 
-    /// After every event.
+    /// Adds a point if one is due. Call this after every simulation event.
     void update() {
         if (m_cluster.now() >= m_next) {
             addPoint();
         }
     }
     const Curve& points() const { return m_points; }
-    /// As it stands now, between two points.
+    /// Returns the counters at the current time, which may lie between two points.
     CurvePoint currentPoint() const;
     const std::vector<KillDetection>& detections() const { return m_detections; }
 
@@ -37,7 +36,7 @@ private:
     void downsample();
     void handleRestart(HostId host);
     void handleKill(HostId host, base::Instant currentPoint);
-    /// Of a host that does not run, if anything is to be found out about it.
+    /// Returns the active detection record of a host that is not running, or null.
     KillDetection* findOpenDetection(std::string_view name);
 
     Cluster& m_cluster;
@@ -45,7 +44,7 @@ private:
     base::Duration m_interval;
     base::Instant m_next{};
     std::vector<KillDetection> m_detections;
-    /// Health scores by host, 0 until it says otherwise.
+    /// Health score of each host; 0 until the host reports a change.
     std::vector<std::uint32_t> m_scores;
 };
 

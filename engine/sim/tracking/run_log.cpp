@@ -25,7 +25,7 @@ void RunLog::onMessageSent(const MessageView& message) {
 }
 
 void RunLog::onMessageLost(const MessageView& message) {
-    // What never got into the air was sent all the same.
+    // A packet dropped at send time also counts as sent.
     if (message.serial == 0) {
         m_journal.countSent(message.kind);
     }

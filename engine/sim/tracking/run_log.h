@@ -12,7 +12,7 @@
 
 namespace swimscope::sim {
 
-/// Watches one simulated run and keeps notes of it.
+/// Listens to a simulated run and records its LabJournal and recent messages.
 class RunLog final : public RunListener {
 public:
     explicit RunLog(Cluster& cluster);
@@ -34,7 +34,8 @@ public:
     void onMessageSent(const MessageView& message) override;
     void onMessageLost(const MessageView& message) override;
     void onFaultApplied(base::Instant now, const Fault& fault) override;
-    /// A message was touched by hand; faults say so themselves.
+    /// Marks a manual packet drop or delay. Faults are recorded through the listener interface
+    /// instead.
     void recordAction(const LabAction& action);
 
 private:

@@ -4,17 +4,18 @@
 
 namespace swimscope::sim {
 
-/// Gossip as the dissemination of the SWIM paper: everybody who knows tells `fanOut` others at
-/// random in every `interval` (seconds), and a share `loss` of what is told gets lost.
+/// The dissemination model from the SWIM paper. Every `interval` seconds, each informed member
+/// gossips to `fanOut` random peers, and each message is lost with probability `loss`.
 struct SpreadFormula {
     std::size_t members = 2;
     double fanOut = 3;
     double interval = 0.2;
     double loss = 0;
 
-    /// The share that knows so many seconds after the first did: a logistic curve.
+    /// Returns the informed fraction of members after the given time. The curve is logistic.
     double coverageAfter(double seconds) const;
-    /// When a share between 0 and 1 knows; infinite where nobody tells anybody.
+    /// Returns the seconds until a fraction (0 to 1) of members is informed, or infinity if no
+    /// gossip gets through.
     double secondsTo(double fraction) const;
 };
 

@@ -12,33 +12,35 @@
 
 namespace swimscope::sim {
 
-/// Who believes a member to be anything but alive, kept up to date from reports so that nobody has
-/// to look into thousands of tables.
+/// Tracks which observers report each member as anything other than alive. It is updated from
+/// events, which avoids scanning thousands of member lists.
 class StateTally {
 public:
-    /// `observer` holds `subject` for `state` now. Alive forgets the entry.
+    /// Records that `observer` reports `subject` in `state`. Alive removes the entry.
     void setState(HostId observer, HostId subject, swim::State state);
-    /// `observer` has forgotten `subject` and lists it no more.
+    /// Records that `observer` has reaped `subject`.
     void markUnlisted(HostId observer, HostId subject);
-    /// `subject` has come, and `observer` does not list it yet.
+    /// Records that `subject` is new and `observer` does not list it yet.
     void markNotYetListed(HostId observer, HostId subject);
-    /// The process of `observer` has ended, and its beliefs with it.
+    /// Removes all states reported by `observer`, whose process has terminated.
     void clearObserver(HostId observer);
 
-    /// How many suspect the member, hold it dead, hold it for left; by swim::State.
+    /// Returns how many observers report the member as suspect, dead or left, indexed by
+    /// swim::State.
     const std::array<std::uint32_t, 4>& stateCounts(HostId subject) const;
-    /// How many have forgotten the member, or never met it, and do not list it.
+    /// Returns how many observers have reaped the member or have never listed it.
     std::uint32_t unlistedCount(HostId subject) const;
-    /// It came while the others ran: who does not list it may not have heard of it yet.
+    /// Returns true if the member was added to a running cluster, so some observers may not list it
+    /// yet.
     bool isNewcomer(HostId subject) const { return m_newcomers.contains(subject); }
-    /// Everything an observer holds but alive.
+    /// Returns all non-alive states that an observer reports.
     const std::map<HostId, swim::State>& statesReportedBy(HostId observer) const;
-    /// Whom an observer does not list, because it has forgotten or never met it.
+    /// Returns the members that an observer has reaped or has never listed.
     const std::set<HostId>& unlistedBy(HostId observer) const;
     std::size_t size() const { return m_size; }
-    /// Grows with every change.
+    /// Returns a counter that increases with every change.
     std::uint64_t changes() const { return m_changes; }
-    /// Some belief was not kept, for want of room.
+    /// Returns true if an entry was dropped because the size limit was reached.
     bool hasOverflowed() const { return m_overflowed; }
 
 private:

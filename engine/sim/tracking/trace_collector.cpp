@@ -9,7 +9,7 @@ namespace swimscope::sim {
 
 namespace {
 
-/// What a datagram is about, and what it says of one member.
+/// Extracts a packet's kind, its sequence number and any update about one member.
 class PacketSummary final : public wire::PacketSink {
 public:
     explicit PacketSummary(std::string_view name) : m_name(name) {}
@@ -79,7 +79,8 @@ bool isSameState(const TraceStateChange& first, const TraceStateChange& other) {
     return first.state == other.state && first.incarnation == other.incarnation;
 }
 
-/// Of entries by time those within the window, and of each host what held when it began.
+/// Returns the time-ordered entries within the window, preceded by each host's entry as of the
+/// window's start.
 template <typename Entry, typename HostOf>
 std::vector<Entry> sliceWindow(const std::vector<Entry>& all, base::Instant from,
                                base::Instant until, HostOf hostOf) {
@@ -115,7 +116,7 @@ TraceCollector::TraceCollector(const Cluster& cluster, HostId subject)
     updateAllStates();
 }
 
-/// Hosts may come later than we do.
+/// The subject may be added to the cluster after recording has started.
 void TraceCollector::resolveSubjectName() {
     if (m_name.empty() && indexOf(m_subject) < m_cluster.size()) {
         m_name = m_cluster.host(m_subject).name();
@@ -135,7 +136,7 @@ TraceMessage TraceCollector::makeTraceMessage(const MessageView& view) {
     if (view.kind != MessageKind::Stream) {
         readDatagram(view, message);
     } else if (view.bytes.empty() && view.size > 0) {
-        // A whole table goes over, with the row about the subject.
+        // A push/pull carries the sender's whole member list, including its entry for the subject.
         const TraceStateChange row = lookUpState(view.from);
         if (row.state) {
             message.update = TraceUpdate{*row.state, row.incarnation};

@@ -15,22 +15,22 @@
 
 namespace swimscope::sim {
 
-/// Writes down what is said and believed about one host from now on. Beliefs are looked up in the
-/// tables of the nodes, since a node that never doubted hears a refutation without a word. It is
-/// one class because each message may change what is told of all others.
+/// Records the messages and reported states concerning one host. States are looked up in the member
+/// lists, because a node that never suspected the host emits no event for a refutation. Kept as one
+/// class because each message can affect how the other messages are classified.
 class TraceCollector final : public RunListener {
 public:
     TraceCollector(const Cluster& cluster, HostId subject);
 
-    /// After every event.
+    /// Records state changes. Call this after every simulation event.
     void update();
-    /// When it began to watch.
+    /// Returns the time from which data is available.
     base::Instant startedAt() const { return m_startedAt; }
-    /// Grows with everything that is written down.
+    /// Returns a counter that increases with every recorded change.
     std::uint64_t changes() const { return m_changes; }
-    /// What is older than that will not be asked for.
+    /// Discards data older than `when`.
     void discardBefore(base::Instant when);
-    /// What belongs to the window, up to `until`.
+    /// Fills `trace` with the data in its window, up to `trace.until`.
     void fillTrace(MessageTrace& trace) const;
 
     void onEvent(const events::EventRecord& record) override;
@@ -40,7 +40,7 @@ public:
     void onFaultApplied(base::Instant now, const Fault& fault) override;
 
 private:
-    /// A list whose oldest entries may go while others are known by their numbers.
+    /// A message queue whose entries keep their numbers when the oldest ones are discarded.
     struct MessageBuffer {
         std::deque<TraceMessage> messages;
         std::uint64_t discarded = 0;
@@ -56,7 +56,7 @@ private:
     void store(TraceMessage message);
     TraceMessage* takeInFlight(std::uint64_t serial);
     void readDatagram(const MessageView& view, TraceMessage& message);
-    /// Streams say nothing of their pieces, which are found where they lie.
+    /// Scans the messages in flight for new TCP segments, which are not reported to listeners.
     void collectSegments();
     TraceStateChange lookUpState(HostId host) const;
     void updateState(HostId host);
@@ -70,11 +70,11 @@ private:
     MessageBuffer m_subjectMessages;
     MessageBuffer m_otherMessages;
     std::map<std::uint64_t, BufferRef> m_inFlight;
-    /// Probers of the subject, helpers included, with their numbers.
+    /// Host and sequence number of each direct or indirect probe of the subject.
     std::set<std::pair<HostId, std::uint32_t>> m_probes;
     std::vector<TraceStateChange> m_stateChanges;
     std::vector<TraceStatusChange> m_statusChanges;
-    /// The last of each host.
+    /// The latest state and status of each host.
     std::vector<TraceStateChange> m_lastStates;
     std::vector<HostStatus> m_lastStatuses;
     std::vector<HostId> m_dirty;

@@ -50,10 +50,11 @@ void BroadcastBucket::addRun(std::size_t length, std::span<const Item> items) {
     }
     std::deque<Item>& bin = findOrCreateBin(length)->items;
     m_size += items.size();
-    // Equal ids are rare, and their order depends on the order of adding.
+    // The fast paths need strictly descending IDs, because the order of equal IDs depends on
+    // insertion order.
     const auto notDescending = [](const Item& a, const Item& b) { return a.id <= b.id; };
     if (std::adjacent_find(items.begin(), items.end(), notDescending) == items.end()) {
-        // Those above all others go to the end, the oldest of them first.
+        // Append the items that are newer than the whole bin, oldest first.
         std::size_t above = 0;
         while (above < items.size() && (bin.empty() || items[above].id > bin.back().id)) {
             ++above;
@@ -62,7 +63,8 @@ void BroadcastBucket::addRun(std::size_t length, std::span<const Item> items) {
             bin.push_back(items[i - 1]);
         }
         items = items.subspan(above);
-        // After an earlier part of the round they are all below.
+        // If newer items were requeued earlier in this round, the remaining ones all belong at the
+        // front.
         if (!items.empty() && items.front().id < bin.front().id) {
             for (const Item& item : items) {
                 bin.push_front(item);
@@ -120,11 +122,11 @@ BroadcastBucket::Run BroadcastBucket::takeRun(std::size_t space, std::size_t ove
         --bin;
     }
     Run run{bin->length, 0};
-    // Empty messages without overhead would fit for ever.
+    // Avoid dividing by zero for empty messages without overhead.
     const std::size_t fitting = run.length == 0 ? 1 : space / (overhead + run.length);
     const std::size_t target = std::min(max, fitting);
     auto& items = bin->items;
-    // One line of the cache holds eight items; they are fetched side by side.
+    // Prefetch one cache line per eight items.
     for (std::size_t i = 8; i < std::min(target, items.size()); i += 8) {
         base::prefetch(&items[items.size() - 1 - i]);
     }

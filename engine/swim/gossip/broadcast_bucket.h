@@ -9,14 +9,14 @@
 
 namespace swimscope::swim {
 
-/// Entries of a broadcast queue that were told equally often, in order of drawing: the longest
-/// first, then the newest. One shelf per length, sorted by id, because entries come and go at the
-/// ends of a shelf: new ones have the highest id, and those put back after a draw come in falling
-/// order. Adding and taking cost the same however many there are.
+/// The entries of a broadcast queue that have the same transmit count, ordered longest first and
+/// then newest first. Entries are grouped into one bin per length, sorted by ID. New entries have
+/// the highest ID and requeued entries arrive in descending order, so both are added and taken at
+/// the ends of a bin in constant time.
 class BroadcastBucket {
 public:
-    /// Ids last for 10^12 entries without a moment in which the queue is empty; after that the
-    /// newest pass for the oldest once.
+    /// IDs wrap after 10^12 entries if the queue never becomes empty. The newest entries are then
+    /// treated as the oldest once.
     static constexpr int kIdBits = 40;
     static constexpr std::uint32_t kMaxSlots = (1u << (64 - kIdBits)) - 1;
     struct Item {
@@ -25,32 +25,32 @@ public:
     };
 
     BroadcastBucket() = default;
-    // Without noexcept a growing vector would copy every item.
+    // Without noexcept, a growing vector would copy every item.
     BroadcastBucket(BroadcastBucket&&) noexcept = default;
     BroadcastBucket& operator=(BroadcastBucket&&) noexcept = default;
 
     bool empty() const { return m_size == 0; }
     void add(std::size_t length, Item item);
-    /// The item must be there.
+    /// Removes an item, which must be present.
     void remove(std::size_t length, Item item);
-    /// As adding one after the other, for items of falling ids; they usually end up next to each
-    /// other.
+    /// Adds items given in descending ID order. Equivalent to repeated add(), but faster if they
+    /// end up adjacent.
     void addRun(std::size_t length, std::span<const Item> items);
 
     struct Run {
         std::size_t length = 0;
-        /// 0 when all entries are too long.
+        /// 0 if no entry fits.
         std::size_t count = 0;
     };
-    /// Removes what a draw takes next and appends it to `out`: entries of one length, at most
-    /// `max`, as many as fit `room` with `overhead` for each.
+    /// Moves the next entries to transmit into `out`. Takes at most `max` entries of a single
+    /// length, as many as fit in `space` bytes with `overhead` bytes each.
     Run takeRun(std::size_t space, std::size_t overhead, std::size_t max, std::vector<Item>& out);
-    /// The slot that a draw would take last; only when not empty.
+    /// Returns the slot of the entry that would be transmitted last. The bucket must not be empty.
     std::uint32_t last() const;
-    /// The slot of one of the longest; only when not empty.
+    /// Returns the slot of a longest entry. The bucket must not be empty.
     std::uint32_t longest() const;
 
-    /// In order of drawing.
+    /// Visits the slots in transmit order.
     template <typename Visit>
     void forEach(Visit visit) const {
         for (auto bin = m_bins.rbegin(); bin != m_bins.rend(); ++bin) {
@@ -72,22 +72,23 @@ private:
         Bin& operator=(Bin&&) noexcept = default;
 
         std::size_t length;
-        /// By rising id. Those removed from the middle stay as gaps; neither end is one.
+        /// Sorted by ascending ID. Items removed from the middle leave tombstones, but neither end
+        /// is a tombstone.
         std::deque<Item> items;
         std::size_t tombstones = 0;
     };
     using Bins = std::vector<Bin>;
 
     Bins::iterator findBin(std::size_t length);
-    /// The same, and a new one if need be.
+    /// Returns the bin for `length`, creating it if necessary.
     Bins::iterator findOrCreateBin(std::size_t length);
     static void insertSorted(std::deque<Item>& items, Item item);
-    /// Restores the rule about ends; drops an empty shelf.
+    /// Trims tombstones from both ends, and removes the bin if it is empty.
     void compact(Bins::iterator bin);
 
-    /// By rising length.
+    /// Sorted by ascending length.
     Bins m_bins;
-    /// The storage of the last shelf that became empty.
+    /// Storage of the most recently emptied bin, kept for reuse.
     std::deque<Item> m_spare;
     std::size_t m_size = 0;
 };

@@ -11,11 +11,11 @@ namespace swimscope::swim {
 
 namespace {
 
-/// Entries that one bucket gave to a draw and that go on to the next.
+/// A run of entries taken from one bucket, to be requeued in the next bucket.
 struct TakenRun {
     std::size_t transmits = 0;
     std::size_t length = 0;
-    /// Among all that were drawn.
+    /// Index of the first entry in the list of taken entries.
     std::size_t begin = 0;
     std::size_t count = 0;
 };
@@ -108,7 +108,7 @@ void BroadcastQueue::subtractTotals(std::size_t entries, std::size_t bytes) {
     m_bytes -= bytes;
     m_size -= entries;
     if (m_size == 0) {
-        // Ids start again whenever the queue is empty, even for a moment inside a draw.
+        // Restart IDs whenever the queue is empty, even briefly inside takeForTransmit().
         m_lastId = 0;
     }
 }
@@ -147,7 +147,7 @@ void BroadcastQueue::queue(Subject subject, SharedBytes bytes, std::size_t lengt
     }
     std::uint32_t slot = 0;
     if (subject != kNoSubject && m_bySubject[subject] != 0) {
-        // The newer news takes the place of the older.
+        // Reuse the slot of the broadcast that is being replaced.
         slot = m_bySubject[subject] - 1;
         erase(slot);
         recordUpdate(slot, /*finished=*/true, /*replaced=*/true);
@@ -188,7 +188,8 @@ void BroadcastQueue::queuePlain(SharedBytes bytes, const Invalidates& invalidate
 
 void BroadcastQueue::markTransmitted(std::span<const BroadcastBucket::Item> run,
                                      bool isLastTransmit, std::vector<base::BytesView>& out) {
-    // In a simulation of thousands every queue is cold: the entries are fetched side by side.
+    // Prefetch all entries first, because queues are cache-cold in a simulation of thousands of
+    // nodes.
     for (const BroadcastBucket::Item& item : run) {
         base::prefetch(&m_messages[item.slot]);
         base::prefetch(&m_states[item.slot]);
@@ -221,8 +222,8 @@ void BroadcastQueue::takeForTransmit(std::size_t overhead, std::size_t limit,
     while (m_firstBucket < m_buckets.size() && m_buckets[m_firstBucket].empty()) {
         ++m_firstBucket;
     }
-    // What was taken is put back only after the draw, so that it is not taken twice. One draw at a
-    // time: the queues of a thread share the storage for it.
+    // Requeue entries only at the end, so that none is taken twice. The buffers are shared by all
+    // queues of a thread, so this function is not reentrant.
     thread_local std::vector<BroadcastBucket::Item> taken;
     thread_local std::vector<TakenRun> runs;
     taken.clear();
@@ -279,7 +280,7 @@ void BroadcastQueue::prune(std::size_t max, std::size_t maxBytes) {
 }
 
 void BroadcastQueue::prefetch() const {
-    // A draw rarely gets further, and puts back into the bucket after it.
+    // A transmission rarely touches more buckets, including the one it requeues into.
     constexpr std::size_t kBuckets = 6;
     const std::size_t end = std::min(m_firstBucket + kBuckets, m_buckets.size());
     for (std::size_t i = m_firstBucket; i < end; ++i) {

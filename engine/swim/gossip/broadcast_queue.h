@@ -15,74 +15,77 @@
 
 namespace swimscope::swim {
 
-/// News waiting to be retold (protocol.md 5.8). Fewest transmissions go first, then the longest
-/// message, then the newest. News about a subject replaces older news about it; an entry is dropped
-/// when it has been drawn as often as the retransmit limit says. Entries are kept in one bucket per
-/// transmission count, so a draw looks at nothing that cannot be next. It is one class because
-/// whatever happens to an entry keeps its bucket, its subject, its ticket and the counts in step.
+/// Queue of broadcasts to retransmit, like memberlist's TransmitLimitedQueue (protocol.md 5.8).
+/// Entries are ordered by fewest transmissions, then longest message, then newest. A broadcast
+/// replaces an older one with the same subject, and is dropped when it reaches the retransmit
+/// limit. There is one bucket per transmit count, so selection never scans ineligible entries. Kept
+/// as one class because every change to an entry must update its bucket, subject, ticket and the
+/// totals together.
 class BroadcastQueue {
 public:
-    /// Chosen by whoever queues, to learn what became of an entry; 0 is nobody.
+    /// Caller-chosen ID for tracking an entry through takeUpdates(). 0 disables tracking.
     using Ticket = std::uint64_t;
 
     struct TicketUpdate {
         Ticket ticket = 0;
         std::uint32_t transmits = 0;
-        /// Nothing more will be said about this ticket.
+        /// True if this is the last update for the ticket.
         bool finished = false;
-        /// Finished because newer news took its place, or the queue was full.
+        /// True if the entry was replaced or evicted before it reached the retransmit limit.
         bool replaced = false;
     };
 
-    /// Who a piece of news is about, as a number below kNoSubject; memberlist uses names.
+    /// Identifies the node that a broadcast is about, where memberlist uses a name. Must be less
+    /// than kNoSubject.
     using Subject = std::uint32_t;
-    /// memberlist's unique broadcast: it never replaces anything and is never replaced.
+    /// Subject of a unique broadcast, which never replaces another and is never replaced.
     static constexpr Subject kNoSubject = BroadcastBucket::kMaxSlots;
 
-    /// Appends what is to be said about a subject, as long as it was announced.
+    /// Appends the message for a subject. It must have exactly the length that was passed to
+    /// queueLazy().
     using Encoder = std::function<void(Subject, base::Bytes&)>;
 
     BroadcastQueue() = default;
     explicit BroadcastQueue(Encoder encodeEntry) : m_encoder(std::move(encodeEntry)) {}
 
-    /// Drops older news about the same subject.
+    /// Queues a broadcast, replacing any older one with the same subject.
     void queue(Subject subject, SharedBytes bytes, Ticket ticket = 0);
-    /// The same for news of `length` bytes that is written anew each time it is drawn, so that what
-    /// waits takes next to no memory. What Write says of the subject must not change meanwhile.
+    /// Like queue(), but stores only the length and calls the Encoder for each transmission, to
+    /// save memory. The Encoder's output for the subject must not change while the entry is queued.
     void queueLazy(Subject subject, std::size_t length, Ticket ticket = 0);
-    /// The number will be somebody else's: news about it stays, but is not replaced any more.
+    /// Frees a subject ID for reuse. Its queued broadcast remains but can no longer be replaced.
     void release(Subject subject);
 
-    /// True when the entry being queued makes this older one worthless.
+    /// Returns true if the new broadcast supersedes the `older` one.
     using Invalidates = std::function<bool(base::BytesView older)>;
-    /// A plain broadcast: drops every older plain one for which `invalidates` holds. Named and
-    /// unique ones are never asked about. Without a predicate it replaces nothing.
+    /// Queues a plain broadcast and drops the older plain broadcasts for which `invalidates`
+    /// returns true. Named and unique broadcasts are not affected. The predicate may be empty.
     void queuePlain(SharedBytes bytes, const Invalidates& invalidates, Ticket ticket = 0);
 
-    /// Appends entries whose lengths plus `overhead` each fit `limit` bytes, at most `maxCount`.
-    /// Each drawn entry counts as sent once; with `transmitLimit` sends it is finished. The bytes
-    /// are borrowed until the queue is told to do anything else.
+    /// Appends up to `maxCount` messages that fit in `limit` bytes, counting `overhead` bytes for
+    /// each. Increments their transmit counts and finishes those that reach `transmitLimit`. The
+    /// views are valid until the queue is next modified.
     void takeForTransmit(std::size_t overhead, std::size_t limit, std::uint32_t transmitLimit,
                          std::size_t maxCount, std::vector<base::BytesView>& out);
 
-    /// Drops from the end of the order until at most `max` entries and `maxBytes` are left.
+    /// Drops the lowest-priority entries until at most `max` entries and `maxBytes` bytes remain.
     void prune(std::size_t max, std::size_t maxBytes = std::numeric_limits<std::size_t>::max());
-    /// Drops entries of more than `length` bytes: no draw would ever take them.
+    /// Drops entries longer than `length` bytes, which would never fit in a packet.
     void dropLonger(std::size_t length);
-    /// Drops everything, and says so to every ticket.
+    /// Drops all entries and reports their tickets as finished.
     void reset();
 
-    /// Makes room for so many entries at once.
+    /// Reserves memory for `entries` entries.
     void reserve(std::size_t entries);
     std::size_t size() const { return m_size; }
-    /// Of all entries' messages.
+    /// Returns the total size of all queued messages.
     std::size_t bytes() const { return m_bytes; }
     bool empty() const { return m_size == 0; }
 
-    /// Begins to fetch what the next draw looks at first; see Node.
+    /// Prefetches the buckets that the next takeForTransmit() reads first. See Node::prefetch().
     void prefetch() const;
 
-    /// Moves what happened to tickets since the last call into `out` (cleared first).
+    /// Replaces the contents of `out` with the ticket updates since the last call.
     void takeUpdates(std::vector<TicketUpdate>& out);
 
 private:
@@ -90,58 +93,58 @@ private:
         std::uint64_t id : BroadcastBucket::kIdBits = 0;
         Subject subject : 64 - BroadcastBucket::kIdBits = kNoSubject;
     };
-    /// All that a draw changes of an entry, and the length of its message.
+    /// The per-entry fields that transmission reads and updates.
     struct TransmitState {
         std::uint32_t transmitCount : 30 = 0;
         std::uint32_t plain : 1 = 0;
         std::uint32_t hasTicket : 1 = 0;
         std::uint32_t length = 0;
     };
-    /// No bytes: written when drawn.
+    /// If `bytes` is null, the message is encoded at each transmission.
     void queue(Subject subject, SharedBytes bytes, std::size_t length, Ticket ticket);
     std::uint32_t allocate(Entry entry);
     void setMessage(std::uint32_t slot, SharedBytes bytes, std::size_t length, Ticket ticket);
     std::size_t messageLength(std::uint32_t slot) const { return m_states[slot].length; }
-    /// In the place of what `out` holds.
+    /// Encodes a lazy entry, replacing the contents of `out`.
     void encodeEntry(std::uint32_t slot, base::Bytes& out) const;
     void drop(std::uint32_t slot);
     void insert(std::uint32_t slot);
     BroadcastBucket& ensureBucket(std::size_t transmits);
-    /// Counts what a draw took out of a bucket as told once more, and appends it to `out`. Told for
-    /// the last time, the entries are gone.
+    /// Increments the transmit count of entries taken from a bucket and appends their messages to
+    /// `out`. Drops the entries after their last transmission.
     void markTransmitted(std::span<const BroadcastBucket::Item> run, bool isLastTransmit,
                          std::vector<base::BytesView>& out);
     void erase(std::uint32_t slot);
-    /// Takes entries off the counts after their bucket let them go.
+    /// Updates the totals after entries were removed from their bucket.
     void subtractTotals(std::size_t entries, std::size_t bytes);
     void finish(std::uint32_t slot, bool replaced);
     void recordUpdate(std::uint32_t slot, bool finished, bool replaced);
 
     Encoder m_encoder;
-    // By slot; what every draw needs lies close together.
+    // Parallel arrays indexed by slot, which keep the frequently used fields contiguous.
     std::vector<SharedBytes> m_messages;
     std::vector<TransmitState> m_states;
     std::vector<Entry> m_entries;
-    /// By slot, of the few that have one.
+    /// Maps a slot to its ticket. Few entries have one.
     std::map<std::uint32_t, Ticket> m_tickets;
     std::vector<std::uint32_t> m_free;
-    /// By transmission count.
+    /// Indexed by transmit count.
     std::vector<BroadcastBucket> m_buckets;
-    /// All before it are empty.
+    /// All buckets before this index are empty.
     std::size_t m_firstBucket = 0;
-    /// By subject: one above the slot of its news, 0 for none.
+    /// Maps a subject to its slot plus one, or to 0 if nothing is queued for it.
     std::vector<std::uint32_t> m_bySubject;
     std::size_t m_size = 0;
-    /// Plain entries, so that the others pay nothing for what only these need.
+    /// Number of plain entries, used to skip the invalidation scan when there are none.
     std::size_t m_plainEntries = 0;
     std::size_t m_bytes = 0;
-    /// No entry is longer.
+    /// Upper bound on the length of any entry.
     std::size_t m_longest = 0;
     std::uint64_t m_lastId = 0;
     std::vector<TicketUpdate> m_updates;
-    /// Messages that were drawn and that nobody else holds, kept for whoever drew them.
+    /// Keeps finished messages alive while the caller of takeForTransmit() uses their views.
     std::vector<SharedBytes> m_retired;
-    /// Those that were written for the last draw, by their place in it; kept for their storage.
+    /// Reusable buffers for lazily encoded messages, indexed by position in the output.
     std::vector<base::Bytes> m_encoded;
 };
 

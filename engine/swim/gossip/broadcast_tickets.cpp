@@ -34,7 +34,7 @@ base::Phrase describeCoverage(const BroadcastCoverage& coverage) {
                : base::phrase("sent to {0} of {1} other members", coverage.sentTo, coverage.peers);
 }
 
-/// What becomes of the others, once nothing more is sent.
+/// Appends to `sent` whether the recipients relay the broadcast to the remaining members.
 base::Phrase describeRelaying(const base::Phrase& sent, RelayedBy relayedBy) {
     switch (relayedBy) {
         case RelayedBy::None:
@@ -47,7 +47,7 @@ base::Phrase describeRelaying(const base::Phrase& sent, RelayedBy relayedBy) {
     return sent;
 }
 
-/// What happened to a broadcast, for whoever sent it.
+/// Builds the progress or final result of a Broadcast command.
 CommandResult makeResult(const BroadcastQueue::TicketUpdate& update,
                          const BroadcastCoverage& coverage, RelayedBy relayedBy) {
     const bool reachedAll = coverage.sentTo == coverage.peers;

@@ -10,7 +10,7 @@
 
 namespace swimscope::swim {
 
-/// Commands that end when a broadcast has been told to enough others, or when their time is up.
+/// Tracks commands that complete when their broadcast reaches the retransmit limit or times out.
 class BroadcastTickets {
 public:
     using Ticket = BroadcastQueue::Ticket;
@@ -18,10 +18,12 @@ public:
 
     explicit BroadcastTickets(NodeCore& core) : m_core(core) {}
 
-    /// Without a `timeout` it waits as long as the broadcast does.
+    /// Registers a command and returns its ticket. A zero `timeout` waits until the broadcast
+    /// finishes.
     Ticket issue(Purpose purpose, CommandId command, base::Duration timeout,
                  Broadcast::RelayedBy relayedBy = {});
-    /// What became of broadcasts; `to` is whom they were drawn for, if anybody.
+    /// Handles ticket updates from the queue. `to` is the recipient of the transmission, or null if
+    /// there was none.
     void handleUpdate(std::span<const BroadcastQueue::TicketUpdate> updates,
                       const base::Endpoint* to);
     void handleTimeout(Ticket ticket);
@@ -32,7 +34,7 @@ private:
         CommandId command = 0;
         base::Instant startedAt{};
         Broadcast::RelayedBy relayedBy{};
-        /// Where a broadcast was sent; the retransmit limit bounds it.
+        /// Addresses that the broadcast was sent to. Bounded by the retransmit limit.
         std::set<base::Endpoint> sentTo = {};
     };
 

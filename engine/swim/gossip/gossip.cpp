@@ -55,8 +55,8 @@ SharedBytes Gossip::aliveMessage(Slot row) const {
 }
 
 void Gossip::broadcastAlive(Slot row, Ticket ticket) {
-    // Our own row changes with every refutation, which is news of its own. Nodes that share what
-    // they say have it written already.
+    // Encode eagerly for the local node, whose row changes on refutation without replacing this
+    // broadcast, and for shared pools, which cache the message.
     if (row == m_core.self || m_core.table.pools()->aliveCache.isEnabled()) {
         return broadcast(subjectForRow(row), aliveMessage(row), ticket);
     }
@@ -137,7 +137,7 @@ std::size_t Gossip::packetCapacity() const {
 }
 
 bool Gossip::hasPendingBroadcasts() const {
-    // Alone there is nobody to tell; the news waits in the queue without waking us.
+    // Without peers, broadcasts stay queued and no timer is needed.
     return m_core.options.gossipInterval > base::Duration{} && m_core.table.size() > 1 &&
            (!m_queue.empty() || m_core.delegate.hasBroadcasts());
 }
@@ -183,7 +183,8 @@ void Gossip::runRound() {
     };
     const auto targets = m_core.table.choose(m_core.options.gossipNodes, m_core.random, isEligible);
     const std::size_t capacity = packetCapacity();
-    // What no packet carries would wait for ever and keep gossip awake; push/pull tells it.
+    // Drop oversized broadcasts, which would keep the gossip timer running forever. Push/pull
+    // propagates their content.
     m_queue.dropLonger(
         capacity > wire::kCompoundPartOverhead ? capacity - wire::kCompoundPartOverhead : 0);
     bool counted = false;

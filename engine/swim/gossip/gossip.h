@@ -13,9 +13,9 @@
 
 namespace swimscope::swim {
 
-/// Every datagram of a node goes out here, and takes along as much news as still fits
-/// (protocol.md 5.6, 5.8). What is left is told in rounds, for which nobody wakes while there is no
-/// news.
+/// Sends all of a node's packets and piggybacks as many queued broadcasts as fit (protocol.md 5.6,
+/// 5.8). Remaining broadcasts are sent in periodic gossip rounds, which are scheduled only while
+/// broadcasts are pending.
 class Gossip {
 public:
     using Subject = BroadcastQueue::Subject;
@@ -26,45 +26,49 @@ public:
               writeAlive(rowForSubject(subject), out);
           }) {}
 
-    /// News about a member takes the place of older news about it.
+    /// Returns the queue subject for a member, so that a new broadcast about it replaces the older
+    /// one.
     static Subject subjectForRow(Slot row) { return row + 1; }
     static constexpr Subject kRefutationSubject = 0;
 
-    /// Draws when in an interval our rounds are.
+    /// Chooses a random phase for the gossip rounds.
     void start();
-    /// Ends every input: tells what became of broadcasts, and plans a round if there is news.
+    /// Called after every input. Reports ticket updates and schedules a round if broadcasts are
+    /// pending.
     void afterInput();
-    /// The round that is due, if one is.
+    /// Runs the gossip round if it is due.
     void expire();
     std::optional<base::Instant> deadline() const;
 
-    /// `crc`: only whoever knows checksums gets one (protocol.md 3.2).
+    /// Sends messages without piggybacking. Set `crc` only for peers that support checksums
+    /// (protocol.md 3.2).
     void send(const base::Endpoint& to, std::span<const base::BytesView> messages, bool crc);
     void sendWithPiggyback(const base::Endpoint& to, base::BytesView message);
 
-    /// Replaces older news about the same subject.
+    /// Queues a broadcast, replacing any older one with the same subject.
     void broadcast(Subject subject, SharedBytes bytes, Ticket ticket = 0) {
         m_queue.queue(subject, std::move(bytes), ticket);
     }
     void broadcast(Subject subject, base::Bytes bytes, Ticket ticket = 0) {
         broadcast(subject, SharedBytes::make(std::move(bytes)), ticket);
     }
-    /// That a member is alive, as the table has it; whatever changes its row must be news that
-    /// takes the place of this. Of thousands of new members most are told long after they came, so
-    /// it is written only then.
+    /// Queues an alive message that is encoded from the row at transmit time, which saves memory
+    /// when thousands of members join at once. Any later change to the row must queue a broadcast
+    /// that replaces this one.
     void broadcastAlive(Slot row, Ticket ticket);
     SharedBytes aliveMessage(Slot row) const;
-    /// Makes room for news about so many members at once.
+    /// Reserves queue space for broadcasts about `members` members.
     void reserve(std::size_t members) { m_queue.reserve(members); }
-    /// News goes to these from now on, for who has few words left. Others retell it.
+    /// Sends future gossip rounds only to these addresses, which relay the broadcasts. Used shortly
+    /// before leaving.
     void restrictGossipTo(std::vector<base::Endpoint> peers) { m_restrictedTo = std::move(peers); }
-    /// Nothing more is said about it.
+    /// Frees the subject of a reaped member for reuse.
     void releaseSubject(Subject subject) { m_queue.release(subject); }
 
-    /// What a round may fill with parts, each with its overhead.
+    /// Returns the bytes available in a gossip packet for messages and their per-part overhead.
     std::size_t packetCapacity() const;
     std::size_t queueLength() const { return m_queue.size(); }
-    /// Nothing while there is no news.
+    /// Returns the time of the next round, or nullopt if no broadcasts are pending.
     std::optional<base::Instant> nextRound() const { return m_next; }
     void prefetch() const { m_queue.prefetch(); }
 
@@ -72,7 +76,8 @@ private:
     static Slot rowForSubject(Subject subject) { return subject - 1; }
     void writeAlive(Slot row, base::Bytes& out) const;
     void sendDatagram(const base::Endpoint& to, base::Bytes bytes);
-    /// Appends as many broadcasts as fit `room` to the messages in the buffers, which go to `to`.
+    /// Appends the broadcasts that fit in `space` bytes to the scratch message list for a packet to
+    /// `to`.
     void appendBroadcasts(const base::Endpoint& to, std::size_t packetCapacity,
                           std::size_t maxCount);
     void updateTickets(const base::Endpoint* to);
@@ -86,7 +91,8 @@ private:
     BroadcastQueue m_queue;
     base::Instant m_phase{};
     std::optional<base::Instant> m_next;
-    /// Who is told alone, and how many of them have been; nobody: all in turn.
+    /// Targets set by restrictGossipTo() and the round-robin position among them. If empty, targets
+    /// are chosen at random.
     std::vector<base::Endpoint> m_restrictedTo;
     std::size_t m_restrictedIndex = 0;
 };

@@ -11,7 +11,7 @@ namespace swimscope::swim {
 
 namespace {
 
-/// At most eight bytes as a number.
+/// Packs up to eight bytes into an integer.
 std::uint64_t loadWord(const char* text, std::size_t size) {
     const auto half = [](const char* from) {
         std::uint32_t word = 0;
@@ -19,7 +19,7 @@ std::uint64_t loadWord(const char* text, std::size_t size) {
         return std::uint64_t{word};
     };
     if (size >= 4) {
-        // The halves overlap in the middle.
+        // The two 4-byte loads overlap for sizes below 8.
         return half(text) << 32 | half(text + size - 4);
     }
     std::uint64_t word = 0;
@@ -34,7 +34,7 @@ std::uint64_t mixHash(std::uint64_t state, std::uint64_t word) {
     return state ^ state >> 32;
 }
 
-/// As ==, but short names are compared in place.
+/// Compares two strings, with a fast path for up to eight bytes.
 bool sameText(std::string_view a, std::string_view b) {
     if (a.size() != b.size()) {
         return false;
@@ -147,7 +147,8 @@ void IdentityPool::removeName(std::uint32_t name) {
     while (m_index[hole].name != name) {
         hole = (hole + 1) & mask;
     }
-    // What follows in the same run moves up, so that no lookup stops at the hole.
+    // Backward-shift deletion: move later entries of the cluster up, so that lookups do not stop at
+    // the hole.
     for (std::size_t i = (hole + 1) & mask; m_index[i].name != kNone; i = (i + 1) & mask) {
         const std::size_t home = m_index[i].hash & mask;
         if (((i - home) & mask) >= ((i - hole) & mask)) {

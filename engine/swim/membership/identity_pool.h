@@ -10,30 +10,29 @@
 
 namespace swimscope::swim {
 
-/// Names and identities as small numbers, each text stored once however many tables refer to it.
-/// Belongs to one thread.
+/// Interns node names and identities as small integer IDs, so that each is stored once for all
+/// tables. Not thread-safe.
 class IdentityPool {
 public:
     enum class Retention : std::uint8_t {
-        /// An identity is forgotten when the last table lets go of it.
+        /// An identity is removed when the last table releases it.
         WhileUsed,
-        /// Nothing is forgotten, and tables need not count: for a simulation, which ends before
-        /// the pool fills.
+        /// Identities are never removed or reference-counted. For simulations, which end before the
+        /// pool grows too large.
         Always,
     };
     static constexpr std::uint32_t kNone = 0xffffffff;
 
     explicit IdentityPool(Retention keep = Retention::WhileUsed) : m_retention(keep) {}
 
-    /// The number of a name, or kNone. Numbers are small and dense; those of forgotten names are
-    /// given to others.
+    /// Returns the ID of a name, or kNone. IDs are dense, and those of removed names are reused.
     std::uint32_t findName(std::string_view name) const { return findName(name, hashName(name)); }
     std::uint32_t findName(std::string_view name, std::uint32_t hash) const;
     static std::uint32_t hashName(std::string_view name);
-    /// The number that a name of this hash most probably has, without looking at the name; kNone
-    /// when nobody ever heard it.
+    /// Returns the ID of the first name with this hash, without comparing the text. Returns kNone
+    /// if there is none.
     std::uint32_t guessName(std::uint32_t hash) const;
-    /// Begin to fetch from memory what guessName, and then findName, will look at.
+    /// Prefetch the memory that guessName() and findName(), respectively, will read.
     void prefetchHash(std::uint32_t hash) const {
         if (!m_index.empty()) {
             base::prefetch(&m_index[hash & (m_index.size() - 1)]);
@@ -44,11 +43,11 @@ public:
             base::prefetch(m_names[name].latest.get());
         }
     }
-    /// The number of an identity with these contents. The same contents give the same number as
-    /// long as they are the last that was heard of the name.
+    /// Returns the ID of an identity, adding it if necessary. An existing ID is reused only if it
+    /// is the latest identity for that name.
     std::uint32_t intern(const IdentityView& view);
 
-    /// Numbers stay valid from the first hold() to the last release().
+    /// Adds a reference. An ID stays valid from the first retain() until the last release().
     void retain(std::uint32_t identity) {
         m_identities[identity].refCount += m_retention == Retention::WhileUsed;
     }
@@ -57,15 +56,15 @@ public:
     const IdentityRef& identity(std::uint32_t identity) const { return m_identities[identity].ref; }
     std::uint32_t nameId(std::uint32_t identity) const { return m_identities[identity].name; }
 
-    /// Makes room for so many names at once, each with one identity.
+    /// Reserves memory for `names` names with one identity each.
     void reserve(std::size_t names);
     std::size_t nameCount() const { return m_used; }
-    /// One above the highest name number ever given.
+    /// Returns one more than the highest name ID ever assigned.
     std::size_t nameLimit() const { return m_names.size(); }
 
 private:
     struct Name {
-        /// Holds the text; the last identity heard of under this name.
+        /// The latest identity with this name, which also owns the name's text.
         IdentityRef latest;
         std::uint32_t latestId = kNone;
         std::uint32_t identities = 0;
@@ -84,7 +83,7 @@ private:
     std::uint32_t addIdentity(std::uint32_t name, const IdentityView& view);
     void removeName(std::uint32_t name);
     void insertIntoIndex(IndexEntry indexEntry);
-    /// So that this many names leave half of it free.
+    /// Grows the index so that it is at most half full with `names` names.
     void growIndex(std::size_t names);
 
     Retention m_retention;
@@ -92,7 +91,7 @@ private:
     std::vector<std::uint32_t> m_freeNames;
     std::vector<Slot> m_identities;
     std::vector<std::uint32_t> m_freeIdentities;
-    /// Open addressing with linear probing; a power of two, at most half full.
+    /// Hash table with linear probing. Its size is a power of two, and it is at most half full.
     std::vector<IndexEntry> m_index;
     std::size_t m_used = 0;
 };

@@ -9,7 +9,7 @@ namespace swimscope::swim {
 
 namespace {
 
-/// Bytes of msgpack text or bytes (protocol.md 1.3).
+/// Returns the msgpack size of a string of `length` bytes (protocol.md 1.3).
 std::size_t textSize(std::size_t length) {
     if (length < 32) {
         return 1 + length;
@@ -17,7 +17,7 @@ std::size_t textSize(std::size_t length) {
     return (length < 0x10000 ? 3 : 5) + length;
 }
 
-/// The same of an unsigned number.
+/// Returns the msgpack size of an unsigned integer.
 std::size_t numberSize(std::uint32_t number) {
     if (number < 0x80) {
         return 1;
@@ -28,7 +28,8 @@ std::size_t numberSize(std::uint32_t number) {
     return number < 0x10000 ? 3 : 5;
 }
 
-/// Bytes of a push/pull entry without the values of incarnation and state (protocol.md 2.4).
+/// Returns the size of a push/pull entry, excluding the incarnation and state values (protocol.md
+/// 2.4).
 std::size_t entrySize(const Identity& identity) {
     constexpr std::size_t kMapAndKeys =
         1 + std::string_view("_Addr_Incarnation_Meta_Name_Port_State_Vsn").size();
@@ -72,7 +73,7 @@ std::size_t MemberTable::entryWireSize(const Entry& entry) const {
 }
 
 std::size_t MemberTable::aliveSize(Slot slot) const {
-    // A push/pull entry has a state more, and no type byte.
+    // An alive message is a push/pull entry without the state field, plus a type byte.
     constexpr std::size_t kStateKey = 1 + std::string_view("State").size();
     return 1 + entrySize(identity(slot)) - kStateKey + numberSize(incarnation(slot));
 }
@@ -184,7 +185,7 @@ Slot MemberTable::nextInRound(base::Random& random) {
         m_probeIndex = 0;
         return kNone;
     }
-    // The shuffle of a round, one step at a time: a round that ends early has cost no more.
+    // Incremental Fisher-Yates shuffle, so that the cost is spread over the round.
     const std::size_t picked = m_probeIndex + random.below(m_order.size() - m_probeIndex);
     std::swap(m_order[m_probeIndex], m_order[picked]);
     return m_order[m_probeIndex++];

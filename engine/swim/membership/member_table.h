@@ -18,36 +18,36 @@
 
 namespace swimscope::swim {
 
-/// The place of a row: the number of its name in the identity pool.
+/// Index of a table row, equal to the ID of its name in the identity pool.
 using Slot = std::uint32_t;
 
-/// How many rows announce the same versions; a cluster has few different ones.
+/// Number of members that announce a given set of versions. A cluster has few distinct sets.
 struct VersionCount {
     Versions versions;
     std::size_t alive = 0;
     std::size_t all = 0;
 };
 
-/// What one node believes about all members. A row takes 16 bytes, in blocks that copies of the
-/// table share until one of them writes, plus 4 bytes for its place in the probe order; names and
-/// identities stand in the shared pools. Nothing depends on the order of a hash table. It is one
-/// class because a change of one row keeps names, probe order and counts in step.
+/// A node's member list. Each row takes 16 bytes in copy-on-write blocks, plus 4 bytes in the probe
+/// order. Names and identities are stored in the shared pools. No behavior depends on hash table
+/// order. Kept as one class because every row change must update the names, probe order and totals
+/// together.
 class MemberTable {
 public:
     static constexpr Slot kNone = IdentityPool::kNone;
 
     explicit MemberTable(std::shared_ptr<SharedPools> pools = std::make_shared<SharedPools>());
-    /// Suspicions are not copied: they belong to the node that has them.
+    /// Copies the rows but not the suspicions, which are local to a node.
     MemberTable(const MemberTable& other);
     MemberTable& operator=(MemberTable&& other) noexcept = default;
 
-    /// kNone when there is no row of that name.
+    /// Returns the row with this name, or kNone.
     Slot find(std::string_view name) const { return rowOf(m_pools->identities.findName(name)); }
-    /// The same for who knows the hash of the name.
+    /// Overload for callers that already have the hash of the name.
     Slot find(std::string_view name, std::uint32_t hash) const {
         return rowOf(m_pools->identities.findName(name, hash));
     }
-    /// Begins to fetch what find will look at, of a name whose hash was fetched before.
+    /// Prefetches the memory that find() will read. Call IdentityPool::prefetchHash() first.
     void prefetch(std::uint32_t hash) const {
         const Slot name = m_pools->identities.guessName(hash);
         m_pools->identities.prefetchName(name);
@@ -62,7 +62,7 @@ public:
     State state(Slot slot) const { return static_cast<State>(m_rows[slot].state); }
     std::uint32_t incarnation(Slot slot) const { return m_rows[slot].incarnation; }
     base::Instant since(Slot slot) const { return toInstant(m_rows[slot].since); }
-    /// In the shared pool of identities.
+    /// Returns the ID of the row's identity in the shared pool.
     std::uint32_t identityId(Slot slot) const { return m_rows[slot].identity - 1; }
     const IdentityRef& identityRef(Slot slot) const {
         return m_pools->identities.identity(identityId(slot));
@@ -76,29 +76,29 @@ public:
         return {identityRef(slot), incarnation(slot), state(slot), since(slot)};
     }
 
-    /// Fetches what is needed to reach any row.
+    /// Prefetches the table of row blocks.
     void prefetch() const { m_rows.prefetchBlocks(); }
 
-    /// Makes room for so many rows at once.
+    /// Reserves memory for `rows` rows.
     void reserve(std::size_t rows);
-    /// Adds a row whose name is not in the table yet, at a random place of the probe order.
+    /// Adds a row at a random position in the probe order. The name must not be in the table.
     Slot insert(const IdentityView& identity, std::uint32_t incarnation, State state,
                 base::Instant now, base::Random& random);
-    /// Takes what the node now says about itself; the name must be that of the row.
+    /// Replaces the row's identity. The name must stay the same.
     void setIdentity(Slot slot, const IdentityView& identity);
     void setIncarnation(Slot slot, std::uint32_t incarnation);
     void setState(Slot slot, State state, base::Instant now);
 
-    /// Nothing while the row is not under suspicion.
+    /// Returns the row's active suspicion, or null if there is none.
     Suspicion* suspicion(Slot slot);
     const Suspicion* suspicion(Slot slot) const;
     Suspicion& startSuspicion(Slot slot, Suspicion suspicion);
-    /// True when there was one.
+    /// Removes the row's suspicion. Returns true if there was one.
     bool endSuspicion(Slot slot) { return m_suspicions.erase(slot) > 0; }
 
-    /// All rows, in no meaningful order.
+    /// Returns all rows in the current, random probe order.
     std::span<const Slot> order() const { return m_order; }
-    /// All rows by place, which is quicker to walk.
+    /// Visits all rows in slot order, which is faster than iterating over order().
     template <typename Visit>
     void forEach(Visit visit) const {
         for (Slot slot = 0; slot < m_rows.size(); ++slot) {
@@ -108,23 +108,25 @@ public:
         }
     }
     std::size_t size() const { return m_order.size(); }
-    /// Rows that are alive or suspect.
+    /// Returns the number of alive and suspect members.
     std::size_t liveCount() const { return m_count[0] + m_count[1]; }
     std::size_t count(State state) const { return m_count[static_cast<std::size_t>(state)]; }
     std::span<const VersionCount> versionCounts() const { return m_versions; }
-    /// Bytes of all rows as push/pull entries (protocol.md 2.4).
+    /// Returns the size in bytes of all rows encoded as push/pull entries (protocol.md 2.4).
     std::size_t wireSize() const { return m_wireSize; }
-    /// Bytes of the alive message about a row (protocol.md 1.2).
+    /// Returns the size in bytes of the alive message for a row (protocol.md 1.2).
     std::size_t aliveSize(Slot slot) const;
     const std::shared_ptr<SharedPools>& pools() const { return m_pools; }
-    /// Equal only for the same rows in the same states, whichever table over these pools has them.
+    /// Returns a version stamp. Tables that share pools and have equal stamps have identical
+    /// contents.
     std::uint64_t lastChange() const { return m_lastChange; }
 
-    /// The next row of the probe round, each once and in random order; kNone at the end of the
-    /// round, after which a new one begins.
+    /// Returns the next row to probe. Each round visits every row once in random order and ends
+    /// with kNone.
     Slot nextInRound(base::Random& random);
 
-    /// Removes the rows for which `gone` holds, telling `removed` before.
+    /// Removes the rows for which `shouldRemove` returns true, calling `onRemove` before each
+    /// removal.
     template <typename Predicate, typename Callback>
     void reap(Predicate shouldRemove, Callback onRemove) {
         std::size_t remaining = 0;
@@ -141,8 +143,8 @@ public:
         m_order.resize(remaining);
     }
 
-    /// Up to `count` different rows for which `fits` holds, at random: exhaustive in small tables,
-    /// by a bounded number of draws in big ones (protocol.md 5.6).
+    /// Picks up to `count` distinct random rows that pass `filter`. Small tables are searched
+    /// exhaustively, and large ones with a bounded number of attempts (protocol.md 5.6).
     template <typename Filter>
     std::vector<Slot> choose(std::size_t count, base::Random& random, Filter filter) const {
         std::vector<Slot> chosen;
@@ -169,8 +171,8 @@ public:
         return chosen;
     }
 
-    /// Visits the rows of `theirs`, a table over the same pools, that would tell us something: all
-    /// but those that say alive of the very identity and an incarnation that we know.
+    /// Visits the rows of `remote`, which must share the same pools, that could change this table.
+    /// Skips alive rows whose identity and incarnation are already known.
     template <typename Visit>
     void forEachDifference(const MemberTable& remote, Visit visit) const {
         for (Slot slot = 0; slot < remote.m_rows.size(); ++slot) {
@@ -182,9 +184,9 @@ public:
     }
 
 private:
-    /// Since in nanoseconds: 62 bits are 73 years either way.
+    /// Packed row. `since` is in nanoseconds, and its 62 bits cover 73 years in each direction.
     struct Entry {
-        /// One above the number in the pool; a new block is all zero and so holds nobody.
+        /// Identity ID plus one, so that a zero-initialized row is empty.
         std::uint32_t identity = 0;
         std::uint32_t incarnation = 0;
         std::int64_t since : 62 = 0;
@@ -194,10 +196,10 @@ private:
     using Rows = base::CowArray<Entry>;
     static constexpr std::uint32_t kNoIdentity = 0;
 
-    /// The number of a name is that of its row, if it has one.
+    /// Returns the row for a name ID, or kNone if the name is not in this table.
     Slot rowOf(Slot name) const { return contains(name) ? name : kNone; }
     static base::Instant toInstant(std::int64_t since);
-    /// The row, to be written to.
+    /// Returns a row for writing and advances the version stamp.
     Entry& edit(Slot slot) {
         m_lastChange = ++m_pools->lastChange;
         return m_rows.edit(slot);
@@ -205,10 +207,10 @@ private:
     void addToTotals(const Entry& entry);
     void removeFromTotals(const Entry& entry);
     VersionCount& versionCount(const Entry& entry);
-    /// Bytes of its push/pull entry (protocol.md 2.4).
+    /// Returns the size in bytes of a row's push/pull entry (protocol.md 2.4).
     std::size_t entryWireSize(const Entry& entry) const;
     void release(Slot slot);
-    /// Changes a row and what is counted of it.
+    /// Applies `change` to a row and updates the totals.
     template <typename Change>
     void modify(Slot slot, Change modify);
     bool mayChangeRow(const Entry& remote, Slot slot) const;

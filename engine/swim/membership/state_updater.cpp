@@ -16,10 +16,10 @@ IdentityView makeIdentityView(const AliveUpdate& update, const Versions& version
     return {update.node, {update.addr, update.port}, update.meta, versions};
 }
 
-/// Of a name in a sentence.
+/// Maximum length of a node name in an error message.
 constexpr std::size_t kMaxLoggedName = 80;
 constexpr std::size_t kTypicalJoinsPerPacket = 16;
-/// Of one member: its identity, its row, and its place in the queue.
+/// Typical heap usage of one member: its identity, row and queue entry.
 constexpr std::size_t kHeapBytesPerMember = 96;
 
 }  // namespace
@@ -32,7 +32,7 @@ TransitionContext StateUpdater::localContext() const {
 void StateUpdater::reserve(std::size_t members) {
     members = std::min(members, kMaxMembers);
     const std::size_t known = m_core.table.size();
-    // Few new ones are taken in as they come, so that room grows by factors.
+    // Reserve only for large batches, so that small ones keep geometric growth.
     if (members > 2 * known) {
         m_core.table.reserve(members + known);
         m_gossip.reserve(members + known);
@@ -66,7 +66,7 @@ void StateUpdater::handleAlive(Slot row, const AliveUpdate& update, const base::
             endSuspicion(row);
             return refute(row, update.incarnation, {});
         case AliveAction::Insert:
-            // The new row is at incarnation 0, and only something higher is news about it.
+            // A new row starts at incarnation 0, so only a higher incarnation updates it.
             if (const Slot inserted = insertRow(update, source);
                 inserted != MemberTable::kNone &&
                 (update.incarnation > 0 || m_core.isSelf(update.node))) {
@@ -126,7 +126,7 @@ bool StateUpdater::isVetoed(const AliveUpdate& update, const base::Endpoint& sou
     return reason.has_value();
 }
 
-/// A new node, and one that moved, must be at an allowed address.
+/// Checks the allow list for a new node or a node whose address changed.
 bool StateUpdater::checkAddressAllowed(AliveAction verdict, const AliveUpdate& update,
                                        const base::Endpoint& source) {
     if (!m_core.options.allowed.isRestricted() || m_core.options.allowed.allows(update.addr)) {
@@ -177,13 +177,14 @@ void StateUpdater::applyAlive(Slot row, const AliveUpdate& update, Ticket ticket
     }
 }
 
-/// Takes the incarnation of a claim whose identity the row has, and passes the claim on.
+/// Stores the incarnation and rebroadcasts the update. The row must already have the update's
+/// identity.
 void StateUpdater::acceptAndRebroadcast(Slot row, const AliveUpdate& update, Ticket ticket) {
     ++m_core.counters.aliveApplied;
     m_core.table.setIncarnation(row, update.incarnation);
     const Identity& identity = m_core.table.identity(row);
     if (update.vsn.empty()) {
-        // Retold as it came.
+        // Rebroadcast without versions, as received.
         m_gossip.broadcast(Gossip::subjectForRow(row),
                            wire::encoded(wire::Alive{update.incarnation,
                                                      identity.name(),
@@ -312,16 +313,18 @@ void StateUpdater::handleDead(std::uint32_t incarnation, std::string_view node,
 void StateUpdater::refute(Slot row, std::uint32_t accusedIncarnation, std::string_view suspecter) {
     const std::uint32_t nextIncarnation =
         refutingIncarnation(m_core.incarnation, accusedIncarnation);
-    // Whoever has forgotten us takes us for new, but never at 0.
+    // Avoid incarnation 0 after a wraparound, because peers that reaped this node would not accept
+    // it.
     m_core.incarnation = std::max<std::uint32_t>(nextIncarnation, 1);
     m_core.table.setIncarnation(row, m_core.incarnation);
     ++m_core.counters.refutations;
-    // What a push/pull told carries our own name as the accuser: nobody else said it.
+    // Suspicions derived from a push/pull carry the local node's name, so there is no suspecter to
+    // report.
     m_core.emit(SelfRefuted{nextIncarnation,
                             m_core.isSelf(suspecter) ? std::string() : std::string(suspecter)});
     m_core.applyHealth(+1);
-    // memberlist queues it under the address and not the name: it replaces an older refutation, not
-    // what is said about us.
+    // memberlist queues a refutation under the node's address, not its name. It therefore replaces
+    // only an older refutation, not other broadcasts about this node.
     m_gossip.broadcast(Gossip::kRefutationSubject, m_gossip.aliveMessage(row));
 }
 

@@ -10,50 +10,51 @@
 
 namespace swimscope::swim {
 
-/// What somebody says about a member, and what becomes of the table (protocol.md 4.3 to 4.8).
-/// transition.h judges; here it is done: the row changes, the news is queued, an event tells it.
-/// Whoever says something untrue about ourselves is refuted.
+/// Applies alive, suspect and dead messages to the member table (protocol.md 4.3 to 4.8). The
+/// functions in transition.h decide the action. This class updates the row, queues the rebroadcast
+/// and emits the event. Incorrect reports about the local node are refuted.
 class StateUpdater {
 public:
     using Ticket = BroadcastQueue::Ticket;
 
     StateUpdater(NodeCore& core, Gossip& gossip) : m_core(core), m_gossip(gossip) {}
 
-    /// Somebody is about to tell of so many members at once.
+    /// Preallocates memory before merging `members` entries at once.
     void reserve(std::size_t members);
-    /// `source` is who said it.
+    /// Handles an alive message received from `source`.
     void handleAlive(const AliveUpdate& update, const base::Endpoint& source, Ticket ticket = 0) {
         handleAlive(m_core.table.find(update.node), update, source, ticket);
     }
-    /// `row` is that of the name, or kNone.
+    /// Overload for callers that already have the node's row, or kNone if the node is unknown.
     void handleAlive(Slot row, const AliveUpdate& update, const base::Endpoint& source,
                      Ticket ticket = 0);
     void handleSuspect(std::uint32_t incarnation, std::string_view node, std::string_view from);
     void handleDead(std::uint32_t incarnation, std::string_view node, std::string_view from,
                     Ticket ticket = 0);
     void handleSuspicionTimeout(Slot row);
-    /// Forgets who has been dead or gone for long enough.
+    /// Removes members that have been dead or left for longer than gossipToTheDeadTime.
     void reap();
 
-    /// Somebody holds our name for this address.
+    /// Records the address that a peer associates with the local node's name. Emits NameTaken when
+    /// a conflict starts or ends.
     void setNameHolder(const base::Endpoint& holder);
-    /// Who has our name, if it is somebody else.
+    /// Returns the address of another node that uses the local node's name, if any.
     const std::optional<base::Endpoint>& nameHolder() const { return m_nameHolder; }
 
 private:
     TransitionContext localContext() const;
     std::optional<MemberRef> memberAt(Slot row) const;
-    /// False, and rejected, when the claim is larger than we keep.
+    /// Emits a rejection and returns false if the update exceeds a size limit.
     bool checkSizeLimits(const AliveUpdate& update, Slot row, const base::Endpoint& source);
     bool isVetoed(const AliveUpdate& update, const base::Endpoint& source);
     bool checkAddressAllowed(AliveAction verdict, const AliveUpdate& update,
                              const base::Endpoint& source);
-    /// kNone when the table is full.
+    /// Returns kNone if the table is full.
     Slot insertRow(const AliveUpdate& update, const base::Endpoint& source);
     void applyAlive(Slot row, const AliveUpdate& update, Ticket ticket);
     void acceptAndRebroadcast(Slot row, const AliveUpdate& update, Ticket ticket);
     void emitJoined(Slot row);
-    /// False, and rejected, when the accuser's name is longer than we keep.
+    /// Emits a rejection and returns false if the suspecter's name is too long.
     bool checkSuspecterName(std::string_view node, std::string_view from);
     void confirmSuspicion(Slot row, std::uint32_t incarnation, std::string_view from);
     void applySuspect(Slot row, std::uint32_t incarnation, std::string_view from);
@@ -63,7 +64,7 @@ private:
     NodeCore& m_core;
     Gossip& m_gossip;
     std::optional<base::Endpoint> m_nameHolder;
-    /// So many may join next, in one event.
+    /// Expected number of joins, used to size the next JoinedBatch event.
     std::size_t m_expectedJoins = 0;
 };
 

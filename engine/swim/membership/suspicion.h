@@ -9,30 +9,34 @@
 
 namespace swimscope::swim {
 
-/// Time left of a suspicion after `confirmations` further accusers of the `k` that count, `elapsed`
-/// after its start (protocol.md 5.4). Zero or less means now. `k` must be at least 1.
+/// Returns the time left for a suspicion that started `elapsed` ago and has `confirmations` of `k`
+/// expected confirmations (protocol.md 5.4). Zero or less means that it has expired. `k` must be at
+/// least 1.
 base::Duration remainingSuspicion(std::uint32_t confirmations, std::uint32_t k,
                                   base::Duration elapsed, base::Duration min, base::Duration max);
 
-/// One suspicion: a clock that further accusers shorten from `max` to `min`.
+/// Lifeguard suspicion timer. Independent confirmations shorten the timeout from `max` to `min`.
 class Suspicion {
 public:
-    /// `expected` is how many further accusers may be hoped for (k); 0 starts at `min`.
+    /// `expected` is the number of confirmations (k) needed to reach `min`. If it is 0, the timeout
+    /// starts at `min`.
     Suspicion(std::string_view suspecter, base::Instant start, std::uint32_t expected,
               base::Duration min, base::Duration max);
 
-    /// False when the accuser is not new, or as many as count are known.
+    /// Records a confirmation. Returns false for a duplicate suspecter or if enough confirmations
+    /// have been received.
     bool confirm(std::string_view suspecter, base::Instant now);
-    /// When the suspicion ends in death; never before the last confirmation.
+    /// Returns the time at which the member is declared dead. Never earlier than the last
+    /// confirmation.
     base::Instant deadline() const { return m_deadline; }
     base::Instant start() const { return m_start; }
-    /// Further accusers that count.
+    /// Returns the number of confirmations needed to reach the minimum timeout.
     std::uint32_t expected() const { return m_expected; }
     std::uint32_t confirmations() const { return m_confirmations; }
-    /// How long it takes with all that count, and with none of them.
+    /// Returns the timeout with all expected confirmations. maxTimeout() is the timeout with none.
     base::Duration minTimeout() const { return m_min; }
     base::Duration maxTimeout() const { return m_max; }
-    /// Fewer further accusers spoke up than were hoped for.
+    /// Returns true if fewer confirmations than expected have been received.
     bool lacksConfirmations() const { return m_confirmations < m_expected; }
 
 private:
@@ -45,8 +49,8 @@ private:
     std::vector<std::string> m_suspecters;
 };
 
-/// The k of a suspicion in a cluster of `n` known nodes: suspicionMult - 2, or 0 when the others
-/// are too few to confirm.
+/// Returns k for a cluster of `n` known nodes: suspicionMult - 2, or 0 if there are too few nodes
+/// to confirm.
 std::uint32_t expectedConfirmations(std::uint32_t suspicionMult, std::size_t n);
 
 }  // namespace swimscope::swim

@@ -8,14 +8,14 @@
 #include "engine/base/time.h"
 #include "engine/swim/member.h"
 
-/// What a row and a claim about it amount to (protocol.md 4.3 to 4.6). Nothing here changes
-/// anything.
+/// Pure functions that decide how an alive, suspect or dead message affects a member (protocol.md
+/// 4.3 to 4.6).
 namespace swimscope::swim {
 
-/// Who judges.
+/// State of the local node that the transition rules depend on.
 struct TransitionContext {
     std::string_view name;
-    /// We have left: nothing about ourselves is believed any more.
+    /// True after the local node has left. Alive messages about it are then ignored.
     bool hasLeft = false;
     base::Duration deadNodeReclaimTime{};
     base::Instant now{};
@@ -28,28 +28,29 @@ struct AliveUpdate {
     std::uint16_t port = 0;
     base::BytesView meta;
     base::BytesView vsn;
-    /// Our own announcement at the start and at UpdateNode.
+    /// True for the local node's own announcement at startup and on UpdateNode.
     bool bootstrap = false;
 };
 
 enum class AliveAction : std::uint8_t {
-    Ignore,    ///< old news, our own echo, or about ourselves after we left
-    Conflict,  ///< the name of a row that may not be taken over, from another address
-    Refute,    ///< somebody tells something else about us
-    Insert,    ///< a name never heard of
+    Ignore,    ///< Stale, an echo, or about the local node after it left.
+    Conflict,  ///< The name is in use at another address and cannot be reclaimed.
+    Refute,    ///< Contradicts the local node's own state.
+    Insert,    ///< The node is not in the table.
     Apply,
 };
-/// `known` is the row of that name, or nothing.
+/// Decides how to handle an alive message. `known` is the existing row for that name, or null.
 AliveAction evaluateAlive(const MemberRef* known, const AliveUpdate& update,
                           const TransitionContext& localNode);
 
-/// Empty or six bytes with 1 <= pMin <= pMax. Anything else is neither taken nor retold: some
-/// releases of memberlist crash on it (protocol.md 10, 11).
+/// Returns true if `vsn` is empty or has six bytes with 1 <= pMin <= pMax. Other values must not be
+/// applied or rebroadcast, because they crash some memberlist releases (protocol.md 10, 11).
 bool areVersionsValid(base::BytesView vsn);
 Versions parseVersions(base::BytesView vsn);
 
 enum class SuspectAction : std::uint8_t { Ignore, Confirm, Refute, Apply };
-/// `underSuspicion`: a suspicion of that row is running.
+/// Decides how to handle a suspect message. `underSuspicion` is true if the member already has a
+/// suspicion timer.
 SuspectAction evaluateSuspect(const MemberRef* known, std::uint32_t incarnation,
                               bool underSuspicion, const TransitionContext& localNode);
 
@@ -57,10 +58,10 @@ enum class DeadAction : std::uint8_t { Ignore, Refute, Die, Leave };
 DeadAction evaluateDead(const MemberRef* known, std::uint32_t incarnation, std::string_view from,
                         const TransitionContext& localNode);
 
-/// Whoever is accused at this incarnation can not answer with a higher one.
+/// A node suspected at this incarnation cannot refute, because there is no higher one.
 inline constexpr std::uint32_t kMaxIncarnation = 0xffffffff;
-/// The incarnation that answers an accusation: above our own and above the accused one. 0, which
-/// convinces nobody, when that was the last.
+/// Returns the incarnation for a refutation, which exceeds both arguments. Wraps to 0, which peers
+/// ignore, after kMaxIncarnation.
 std::uint32_t refutingIncarnation(std::uint32_t current, std::uint32_t accusedIncarnation);
 
 }  // namespace swimscope::swim

@@ -56,7 +56,7 @@ base::Status checkNode(std::string_view name, std::uint8_t protocol, std::uint8_
                                     name, protocol, ranges.protocol.low, ranges.protocol.high)};
 }
 
-/// Somebody who announces these versions.
+/// Returns the name of any member that announces these versions.
 std::string_view findNodeWithVersions(const Versions& versions, const MemberTable& table) {
     for (const Slot row : table.order()) {
         if (table.identity(row).versions() == versions) {

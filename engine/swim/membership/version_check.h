@@ -8,8 +8,9 @@
 
 namespace swimscope::swim {
 
-/// Whether everybody in both lists can speak with everybody (protocol.md 4.9). Asked before every
-/// push/pull merge; one misfit, dead or alive, refuses the whole merge, with memberlist's sentence.
+/// Checks that all nodes in both lists have compatible protocol and delegate versions (protocol.md
+/// 4.9). Called before every push/pull merge. One incompatible node, dead or alive, fails the merge
+/// with memberlist's error message.
 base::Status checkVersions(std::span<const wire::PushNodeState> remote, const MemberTable& local);
 base::Status checkVersions(const MemberTable& remote, const MemberTable& local);
 

@@ -6,17 +6,18 @@
 
 namespace swimscope::swim {
 
-/// How much a node trusts its own hearing (Lifeguard; protocol.md 5.2). 0 is healthy.
+/// Lifeguard's local health score (protocol.md 5.2). 0 is healthy.
 class Awareness {
 public:
-    /// The score stays in [0, maxMultiplier - 1].
+    /// The score is clamped to [0, maxMultiplier - 1].
     explicit Awareness(std::uint32_t maxMultiplier)
         : m_max(static_cast<std::int64_t>(maxMultiplier)) {}
 
-    /// True when the score changed.
+    /// Adds `delta` to the score. Returns true if the score changed.
     bool apply(std::int64_t delta);
     std::uint32_t score() const { return static_cast<std::uint32_t>(m_score); }
-    /// Only the probe interval is scaled, never the probe timeout.
+    /// Multiplies a duration by the score plus one. Applies to the probe interval, but not to the
+    /// probe timeout.
     base::Duration scale(base::Duration duration) const { return duration * (m_score + 1); }
 
 private:

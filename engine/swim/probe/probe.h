@@ -10,14 +10,14 @@
 
 namespace swimscope::swim {
 
-/// One probe of one member (protocol.md 5.3): first directly, then through others and by stream. It
-/// only keeps the score; its owner sends and receives.
+/// State of one probe of one member (protocol.md 5.3): a direct ping, followed by indirect pings
+/// and a TCP fallback. The owner performs all I/O.
 class Probe {
 public:
     enum class Step : std::uint8_t { Direct, Indirect };
 
-    /// `incarnation` is that of the row when the probe began: an accusation uses it, so a
-    /// refutation that comes in meanwhile wins.
+    /// `incarnation` is the member's incarnation at the start of the probe. A resulting suspicion
+    /// uses it, so that a refutation received in the meantime takes precedence.
     Probe(std::string node, std::uint32_t incarnation, std::uint32_t seqNo, base::Instant sentAt,
           base::Instant deadline)
         : m_node(std::move(node)),
@@ -33,7 +33,7 @@ public:
     base::Instant deadline() const { return m_deadline; }
     Step step() const { return m_step; }
 
-    /// The direct ping went unanswered, or could not be sent: others are asked from here on.
+    /// Enters the indirect phase, after the direct ping timed out or could not be sent.
     void startIndirect() { m_step = Step::Indirect; }
     void expectNack() { ++m_nacksExpected; }
     void recordNack();
@@ -45,9 +45,10 @@ public:
     std::uint32_t nacksExpected() const { return m_nacksExpected; }
     std::uint32_t nacksReceived() const { return m_nacksReceived; }
 
-    /// Only a direct answer measures the round trip.
+    /// Returns the round-trip time, or nullopt once the probe is in its indirect phase.
     std::optional<base::Duration> roundTrip(base::Instant now) const;
-    /// Change of the health score when nobody answered: missing nacks say that we are the deaf one.
+    /// Returns the health score penalty for a failed probe. Missing nacks indicate a problem with
+    /// the local node.
     std::int64_t failureDelta() const;
 
 private:

@@ -19,7 +19,7 @@ void Prober::start() {
 void Prober::tick() {
     m_tickAt += m_core.options.probeInterval;
     if (m_tickAt <= m_core.now) {
-        // Ticks that were slept through are lost.
+        // Skip ticks that were missed, such as while the process was suspended.
         m_tickAt = m_core.now + m_core.options.probeInterval;
     }
     m_core.timers.set({TimerKind::ProbeTick, 0}, m_tickAt);
@@ -67,7 +67,7 @@ void Prober::startProbe() {
     if (member.state == State::Alive || !m_core.options.buddySystem) {
         return m_gossip.sendWithPiggyback(m_target, ping);
     }
-    // Whoever is suspected hears it at once, so that it can refute.
+    // Attach the suspect message so that the target can refute immediately (buddy system).
     const base::Bytes suspect =
         wire::encoded(wire::Suspect{member.incarnation, member.name(), m_core.options.name});
     const base::BytesView messages[] = {ping, suspect};
@@ -141,7 +141,7 @@ void Prober::handleDeadline() {
     if (!m_probe) {
         return;
     }
-    // With a probe timeout as long as the interval the indirect step never came.
+    // If the probe timeout is not shorter than the interval, the indirect phase has not run yet.
     probeIndirectly();
     const Probe probe = *m_probe;
     if (probe.hasStreamAck()) {

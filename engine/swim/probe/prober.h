@@ -15,25 +15,25 @@
 
 namespace swimscope::swim {
 
-/// The failure detector (protocol.md 5.3): one member after the other is pinged, through
-/// others and by stream when it does not answer, and accused when nobody reaches it. Beside its own
-/// probe it carries pings for others, and those that a person asks for.
+/// The SWIM failure detector (protocol.md 5.3). Pings one member per period, falls back to indirect
+/// pings and TCP, and suspects the member if all of them fail. Also relays indirect pings for peers
+/// and runs application pings.
 class Prober {
 public:
     Prober(NodeCore& core, Gossip& gossip, StateUpdater& updater, ExchangeManager& exchanges)
         : m_core(core), m_gossip(gossip), m_updater(updater), m_exchanges(exchanges) {}
 
     void start();
-    /// A probe period begins.
+    /// Starts a probe period.
     void tick();
-    /// The direct ping was not answered in time, or could not be sent.
+    /// Sends the indirect and TCP pings after the direct ping timed out or could not be sent.
     void probeIndirectly();
-    /// The probe's time is up.
+    /// Ends the probe at its deadline and suspects the target unless it responded over TCP.
     void handleDeadline();
 
     void ping(CommandId id, const SendPing& command);
     void handlePingTimeout(std::uint32_t seqNo);
-    /// Pings `target` for somebody else, who is at `requester`.
+    /// Pings `target` on behalf of the node at `requester`.
     void relay(const wire::IndirectPing& request, const base::Endpoint& target,
                const base::Endpoint& requester);
     void handleRelayTimeout(std::uint32_t seqNo);
@@ -41,20 +41,20 @@ public:
     void handleAck(std::uint32_t seqNo, base::BytesView payload);
     void handleNack(std::uint32_t seqNo);
     void handleStreamAck(std::uint32_t seqNo);
-    /// No datagram gets to that address.
+    /// Called when a packet to `to` could not be sent.
     void handleSendFailure(const base::Endpoint& to, const io::NetworkError& error);
 
     const std::optional<Probe>& probe() const { return m_probe; }
     base::Instant nextTick() const { return m_tickAt; }
 
 private:
-    /// An indirect ping that we carry out for somebody.
+    /// An indirect ping in progress on behalf of a peer.
     struct Relay {
         base::Endpoint requester;
         std::uint32_t seqNo = 0;
         bool nack = false;
     };
-    /// One that a person asked for.
+    /// A pending ping that was requested with the SendPing command.
     struct AppPing {
         CommandId command = 0;
         std::string node;
@@ -63,7 +63,7 @@ private:
     };
 
     void startProbe();
-    /// kNone when there is nobody to probe.
+    /// Returns the next member to probe, or kNone if there is none.
     Slot pickTarget();
     void sendTcpPing();
     base::Bytes encodePing(std::uint32_t seqNo, std::string_view node) const;
@@ -76,7 +76,7 @@ private:
     ExchangeManager& m_exchanges;
     std::optional<Probe> m_probe;
     base::Endpoint m_target;
-    /// A period began while the last probe was still running.
+    /// True if a new period started while the previous probe was still running.
     bool m_tickPending = false;
     base::Instant m_tickAt{};
     std::map<std::uint32_t, Relay> m_relays;

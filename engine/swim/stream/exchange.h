@@ -15,20 +15,20 @@
 
 namespace swimscope::swim {
 
-/// One stream conversation: a request and at most one answer (protocol.md 2.4). It reads its own
-/// direction and remembers what it is for; its owner performs.
+/// State of one request and its optional response on a stream (protocol.md 2.4). Holds the decoder
+/// for incoming data and the purpose of the stream. The owner performs all I/O.
 class Exchange {
 public:
     enum class Kind : std::uint8_t { Inbound, PushPull, TcpPing, UserMessage };
 
     static Exchange inbound(io::ExchangeId id, const base::Endpoint& from,
                             const wire::Security& security);
-    /// `join` numbers the join this belongs to; 0 is the schedule.
+    /// `join` is the ID of the join that this exchange belongs to, or 0 for a periodic push/pull.
     static Exchange pushPull(io::ExchangeId id, const base::Endpoint& to, std::uint64_t join,
                              const wire::Security& security);
     static Exchange tcpPing(io::ExchangeId id, const base::Endpoint& to, std::uint32_t seqNo,
                             base::Bytes request, const wire::Security& security);
-    /// `length` is that of the application's bytes; `request` is the whole stream message.
+    /// `length` is the payload size, and `request` is the complete stream message.
     static Exchange userMessage(io::ExchangeId id, const base::Endpoint& to, std::string node,
                                 CommandId command, std::size_t length, base::Bytes request,
                                 const wire::Security& security);
@@ -39,7 +39,7 @@ public:
     CommandId command() const { return m_command; }
     std::uint64_t join() const { return m_join; }
     std::uint32_t seqNo() const { return m_seqNo; }
-    /// Who is expected at the other end; empty when unknown.
+    /// Returns the expected name of the peer, or an empty string if it is unknown.
     const std::string& node() const { return m_node; }
     Exchange&& withNode(std::string_view node) && {
         m_node = std::string(node);
@@ -50,23 +50,23 @@ public:
     wire::StreamDecoder& decoder() { return *m_decoder; }
     const wire::StreamDecoder& decoder() const { return *m_decoder; }
 
-    /// When the dialling began.
+    /// Returns the time at which dialing started.
     base::Instant startedAt() const { return m_startedAt; }
     void setStartedAt(base::Instant when) { m_startedAt = when; }
-    /// When its last bytes came.
+    /// Returns the time at which data was last received.
     base::Instant lastDataAt() const { return m_lastDataAt; }
     void setLastDataAt(base::Instant when) { m_lastDataAt = when; }
-    /// An inbound stream that turned out to be a push/pull, and counts as one being served.
+    /// Returns true for an inbound push/pull that counts against kMaxServedPushPulls.
     bool servesPushPull() const { return m_servesPushPull; }
     void setServesPushPull() { m_servesPushPull = true; }
 
     void setOpened() { m_opened = true; }
     bool opened() const { return m_opened; }
 
-    /// One sentence about why the answer cannot be read (the table in protocol.md 2.4), naming the
-    /// peer. Only after the decoder failed.
+    /// Describes why the peer's message could not be decoded (see the table in protocol.md 2.4).
+    /// Valid only after the decoder has failed.
     base::Phrase describeFault() const;
-    /// One sentence about a stream that broke or timed out.
+    /// Describes a connection failure or timeout.
     base::Phrase describeConnectionError(const base::LocalizedText& reason) const;
 
 private:

@@ -57,7 +57,7 @@ void ExchangeManager::open(Exchange exchange, base::Duration timeout) {
     const auto id = exchange.id();
     ++m_core.counters.streamsOut;
     m_core.actions.emplace_back(io::OpenStream{id, exchange.peer(), timeout, exchange.node()});
-    // The driver gives up dialling by itself; this only guards against one that forgets.
+    // The driver enforces the dial timeout. This timer is only a safety net.
     m_core.timers.set({TimerKind::Exchange, id.value},
                       m_core.now + timeout + m_core.options.tcpTimeout);
     exchange.setStartedAt(m_core.now);
@@ -167,7 +167,7 @@ bool ExchangeManager::admitPushPull(Exchange& exchange) {
     if (exchange.servesPushPull() || exchange.decoder().type() != wire::MessageType::PushPull) {
         return true;
     }
-    // Who begins a push/pull and falls silent must not keep out those who bring theirs.
+    // Evict a stalled push/pull, so that idle connections cannot lock out active peers.
     if (m_servedPushPulls >= kMaxServedPushPulls) {
         const auto stalled = std::min_element(
             m_exchanges.begin(), m_exchanges.end(), [](const auto& a, const auto& b) {
@@ -222,7 +222,8 @@ void ExchangeManager::handleProgress(Exchange& exchange, Progress progress) {
 void ExchangeManager::handleRequest(Exchange& exchange) {
     const wire::StreamMessage& message = exchange.decoder().message();
     if (const auto* request = std::get_if<wire::PushPull>(&message)) {
-        // Our state goes out before theirs is merged: they learn it even when we refuse theirs.
+        // Send the local state before merging, so that the peer receives it even if the merge is
+        // rejected.
         const bool join = request->header.join;
         writeState(exchange, join);
         mergeRequest(exchange, *request, join, measure(exchange, *request));
@@ -261,7 +262,7 @@ void ExchangeManager::handleResponse(Exchange& exchange) {
         failOutbound(exchange,
                      base::phrase("{0} answered with something else", exchange.peer().toString()));
     }
-    // A join goes on to its next seed in the calls above; only this exchange ends here.
+    // The calls above may have started the next seed of a join. Close only this exchange.
     close(id);
 }
 
@@ -322,7 +323,7 @@ void ExchangeManager::failOutbound(Exchange& exchange, const base::LocalizedText
     switch (exchange.kind()) {
         case Exchange::Kind::Inbound:
         case Exchange::Kind::TcpPing:
-            // A ping that cannot connect is a quiet no.
+            // A failed TCP ping is not reported; the probe just times out.
             return;
         case Exchange::Kind::UserMessage:
             return m_core.emitResult(
@@ -367,7 +368,7 @@ void ExchangeManager::handlePayload(io::ExchangeId id, const io::PayloadRef& han
     } else if (exchange->kind() == Exchange::Kind::PushPull) {
         mergeResponse(*exchange, *state, measure(*state));
     }
-    // A join goes on to its next seed in the calls above; only this exchange ends here.
+    // The calls above may have started the next seed of a join. Close only this exchange.
     close(id);
 }
 

@@ -11,7 +11,7 @@
 
 namespace swimscope::swim {
 
-/// Who hears what became of streams that a part of the node asked for.
+/// Receives the results of outbound streams that other node components requested.
 class ExchangeListener {
 public:
     virtual void onPingAcked(std::uint32_t seqNo) = 0;
@@ -22,14 +22,15 @@ protected:
     ~ExchangeListener() = default;
 };
 
-/// The streams of a node, in both directions, each one question and its answer (protocol.md 2.4),
-/// with limits on how many strangers may keep open.
+/// Manages a node's inbound and outbound streams, each of which carries one request and its
+/// response (protocol.md 2.4). Limits the number and memory of inbound streams.
 class ExchangeManager {
 public:
     ExchangeManager(NodeCore& core, StateExchange& state, ExchangeListener& listener)
         : m_core(core), m_state(state), m_listener(listener) {}
 
-    /// `join` numbers the join this belongs to; 0 is the schedule.
+    /// Starts a push/pull. `join` is the ID of the join that it belongs to, or 0 for a periodic
+    /// one.
     io::ExchangeId pushPull(const base::Endpoint& to, std::uint64_t join, std::string_view node);
     io::ExchangeId ping(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node,
                         base::Bytes request, base::Duration timeout);
@@ -43,7 +44,7 @@ public:
     void handleEnded(io::ExchangeId id);
     void handleFailed(io::ExchangeId id, const io::NetworkError& error);
     void handleTimeout(io::ExchangeId id);
-    /// Forgets the exchange and closes its stream, if it is still open.
+    /// Removes the exchange and closes its stream. Does nothing if it is already closed.
     void close(io::ExchangeId id);
     bool isOpen(io::ExchangeId id) const { return m_exchanges.contains(id); }
 
@@ -58,17 +59,19 @@ private:
     void remove(io::ExchangeId id);
 
     void handleProgress(Exchange& exchange, wire::StreamDecoder::Progress progress);
-    /// Counts an inbound stream once it is seen to be a push/pull; false when it is one too many.
+    /// Counts an inbound stream once it is identified as a push/pull. Returns false if the limit is
+    /// reached.
     bool admitPushPull(Exchange& exchange);
     void handleRequest(Exchange& exchange);
     void handleResponse(Exchange& exchange);
-    /// A push/pull that somebody began, and one of ours; `State` is what StateExchange merges.
+    /// Merge the remote state of an inbound and an outbound push/pull, respectively. `State` is a
+    /// type that StateExchange::merge() accepts.
     template <typename State>
     void mergeRequest(Exchange& exchange, const State& remote, bool join, const PushPullSize& size);
     template <typename State>
     void mergeResponse(Exchange& exchange, const State& remote, const PushPullSize& size);
     void handleDecodeFailure(Exchange& exchange);
-    /// The end of a dialled exchange that brought no answer.
+    /// Reports an outbound exchange that ended without a usable response.
     void failOutbound(Exchange& exchange, const base::LocalizedText& reason);
     void completeUserMessage(const Exchange& exchange, bool ok, const base::Phrase& detail);
 

@@ -10,7 +10,7 @@
 
 namespace swimscope::swim {
 
-/// Joins under way: each asks its seeds in turn, looking up their names as it comes to them.
+/// Runs join commands. Each join tries its seeds in turn and resolves host names as needed.
 class JoinManager {
 public:
     JoinManager(NodeCore& core, ExchangeManager& exchanges)
@@ -19,7 +19,7 @@ public:
     void start(CommandId id, Join command);
     void handleResolved(io::ResolveId id, std::span<const base::Endpoint> addresses,
                         const base::LocalizedText& reason);
-    /// A seed has given its table, of so many nodes.
+    /// Called when a seed has returned its member list of `nodes` entries.
     void handleSuccess(std::uint64_t join, std::size_t nodes);
     void handleFailure(std::uint64_t join, base::LocalizedText reason);
 
@@ -35,7 +35,7 @@ private:
     NodeCore& m_core;
     ExchangeManager& m_exchanges;
     std::map<std::uint64_t, ActiveJoin> m_active;
-    /// Which join asked for a name.
+    /// Maps a lookup ID to the join that requested it.
     std::map<std::uint64_t, std::uint64_t> m_lookups;
     std::uint64_t m_lastJoinId = 0;
     std::uint64_t m_lastLookup = 0;

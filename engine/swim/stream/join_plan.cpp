@@ -101,7 +101,7 @@ void JoinPlan::resolved(std::span<const base::Endpoint> addresses,
 }
 
 base::Phrase JoinPlan::describeFailure(const Failure& failure) {
-    // Most reasons name the address that was dialled; saying it twice helps nobody.
+    // Most reasons already contain the seed address, so avoid repeating it.
     const bool includesSeed =
         failure.seed.empty() || failure.reason.text().find(failure.seed) != std::string::npos;
     return includesSeed ? failure.reason.phrase()

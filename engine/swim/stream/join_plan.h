@@ -13,13 +13,13 @@
 
 namespace swimscope::swim {
 
-/// One join command: seeds in turn, every address of each, partial success (protocol.md 6.2).
-/// Ask next(), do it, report back, ask again.
+/// Tracks one join command. Tries every address of every seed in turn, and allows partial success
+/// (protocol.md 6.2). Call next(), perform the step, report its result and repeat.
 class JoinPlan {
 public:
     struct Dial {
         base::Endpoint to;
-        /// The seed's name hint, or empty.
+        /// The seed's node name, or empty if none was given.
         std::string node = {};
     };
     struct Lookup {
@@ -29,20 +29,20 @@ public:
     struct Finished {};
     using Step = std::variant<Dial, Lookup, Finished>;
 
-    /// `self` is what we announce: dialling ourselves is no join. `requireNames` refuses seeds that
-    /// do not say who is there.
+    /// `self` is the advertised address, which is never dialed. `requireNames` rejects seeds
+    /// without a node name.
     JoinPlan(std::vector<std::string> seeds, std::uint16_t defaultPort, base::Endpoint self,
              bool requireNames = false);
 
     Step next();
-    /// Outcome of the last Dial.
+    /// Report the result of the last Dial step.
     void dialSucceeded(std::size_t nodes);
     void dialFailed(base::LocalizedText reason);
-    /// Answer to the last Lookup.
+    /// Reports the result of the last Lookup step.
     void resolved(std::span<const base::Endpoint> addresses, const base::LocalizedText& reason);
 
     bool ok() const { return m_succeeded > 0; }
-    /// One sentence: who answered, and every seed that did not, with its reason.
+    /// Returns a sentence that lists the seeds that responded and the reason for each failure.
     base::Phrase summary() const;
 
 private:

@@ -10,19 +10,20 @@
 
 namespace swimscope::swim {
 
-/// Now and then a node exchanges everything with one other, which repairs what gossip missed
+/// Starts periodic push/pull exchanges with a random peer, to repair state that gossip missed
 /// (protocol.md 5.10).
 class PushPullScheduler {
 public:
     PushPullScheduler(NodeCore& core, ExchangeManager& exchanges)
         : m_core(core), m_exchanges(exchanges) {}
 
-    /// The first one comes a whole interval after a stagger.
+    /// Schedules the first exchange for one full interval after a random stagger.
     void start();
     void scheduleNext();
-    /// It is time; it is left out while the last one still runs.
+    /// Starts the periodic exchange, unless the previous one is still running.
     void runPeriodic();
-    /// At once, and beside the schedule: with some of `first`, or, where that is empty, of all.
+    /// Starts up to `count` extra exchanges immediately, with `preferred` addresses or, if there
+    /// are none, with random peers.
     void syncNow(std::size_t count, std::span<const base::Endpoint> preferred = {});
 
 private:

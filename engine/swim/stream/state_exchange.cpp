@@ -13,10 +13,10 @@ namespace swimscope::swim {
 
 namespace {
 
-/// Of so many rows it is fetched from memory side by side where their names stand.
+/// Number of rows whose index entries are prefetched together.
 constexpr std::size_t kPrefetchBatch = 16;
 
-/// As it is written.
+/// Converts a member to its push/pull entry.
 wire::PushNodeState toWireState(const MemberRef& member) {
     const Identity& identity = *member.identity;
     wire::PushNodeState row;
@@ -139,7 +139,8 @@ void StateExchange::mergeRow(const wire::PushNodeState& row, const base::Endpoin
             return m_updater.handleDead(row.incarnation, row.name, row.name);
         case static_cast<int>(wire::NodeState::Suspect):
         case static_cast<int>(wire::NodeState::Dead):
-            // A death is never believed at second hand: it starts a suspicion of our own.
+            // A dead state from a push/pull only starts a local suspicion, so that the node can
+            // refute it.
             return m_updater.handleSuspect(row.incarnation, row.name, m_core.options.name);
         default:
             return;
@@ -152,7 +153,7 @@ void StateExchange::checkNameConflict(const wire::PushPull& remote) {
         if (!m_core.isSelf(row.name)) {
             continue;
         }
-        // A name that has left is free at once (protocol.md 4.4).
+        // The name of a node that has left can be reclaimed immediately (protocol.md 4.4).
         if (row.state == static_cast<int>(wire::NodeState::Left)) {
             return m_updater.setNameHolder(m_core.options.advertise);
         }

@@ -13,28 +13,29 @@ namespace swimscope::swim {
 struct PushPullSize {
     std::size_t nodes = 0;
     std::size_t userState = 0;
-    /// Bytes of everything.
+    /// Total size on the wire in bytes.
     std::size_t wire = 0;
 };
 
-/// What a push/pull carries: our table and the application's state, and what theirs changes here
-/// (protocol.md 6.3, 6.4). It comes as bytes, or as a table between nodes that share pools, at a
-/// cost that then depends on the news and not on the size of the cluster; the rules are the same.
+/// Encodes the local state for a push/pull and merges the remote state (protocol.md 6.3, 6.4). The
+/// remote state arrives as bytes or, between nodes that share pools, as a table whose merge cost
+/// depends on the differences instead of the cluster size. The merge rules are the same for both.
 class StateExchange {
 public:
     StateExchange(NodeCore& core, StateUpdater& updater) : m_core(core), m_updater(updater) {}
 
-    /// Whether push/pulls hand over tables instead of bytes.
+    /// Returns true if push/pulls pass tables instead of encoded bytes.
     bool exchangesTables() const;
-    /// Our table and the application's state, compressed if we compress; as long as neither
-    /// changes it is written only once.
+    /// Returns the encoded member table and application state, compressed if enabled. The result is
+    /// cached until either changes.
     const base::Bytes& encodeLocalState(bool join) const;
 
-    /// An error, and nothing changed, when one row or the application refuses the whole of it.
+    /// Merges the remote state. Fails without changes if a node has incompatible versions or the
+    /// delegate vetoes the merge.
     base::Status merge(const wire::PushPull& remote, bool join, const base::Endpoint& peer);
     base::Status merge(const TableState& remote, bool join, const base::Endpoint& peer);
 
-    /// After we sent ours: who has our name there?
+    /// Checks whether the peer's response lists the local node's name at another address.
     void checkNameConflict(const wire::PushPull& remote);
     void checkNameConflict(const TableState& remote);
 

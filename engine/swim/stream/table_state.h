@@ -8,11 +8,12 @@
 
 namespace swimscope::swim {
 
-/// A push/pull handed over as a table, between nodes that share pools.
+/// A push/pull passed as a table instead of bytes, between nodes that share pools.
 struct TableState final : io::Payload {
     TableState(bool joining, const MemberTable& rows, base::Bytes state);
 
-    /// That of the plain form: type, header, entries, application state.
+    /// Returns the size of the equivalent uncompressed message: type, header, entries and user
+    /// state.
     std::size_t size() const override { return wireSize; }
 
     bool join = false;

@@ -152,7 +152,7 @@ void ActionEnabler::refreshKillAndRestart(const QString& disabledReason, bool is
                       disabledReason.isEmpty() && !isDown ? tr("It runs already") : disabledReason);
 }
 
-/// Those of a lab's nodes can be killed that run, and only those be restarted that do not.
+/// A lab node can be killed only while it is running, and restarted only while it is down.
 void ActionEnabler::refreshLabNode() {
     const LabModel& lab = m_bridge.lab();
     const sim::LabNode* node = lab.node(lab.findHost(m_pages.selectedNode()));

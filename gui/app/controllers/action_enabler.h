@@ -11,7 +11,8 @@ class WindowLayout;
 class WindowMenus;
 class WindowWidgets;
 
-/// What can be done now, in the menus and on the pages; what cannot says why.
+/// Enables and disables the actions in the menus and on the pages, and gives each disabled action a
+/// reason.
 class ActionEnabler final : public QObject {
     Q_OBJECT
 
@@ -19,18 +20,19 @@ public:
     ActionEnabler(SessionBridge& bridge, const WindowWidgets& parts, const WindowMenus& menus,
                   const WindowLayout& layout, const PageNavigator& pages, const LabController& labs,
                   QObject* parent);
-    /// After a change of the session, the start page or the language.
+    /// Updates all actions. Call after the session, the start page's visibility or the language
+    /// changes.
     void refresh();
 
 private:
     void refreshSession();
     void refreshPages();
     void refreshAccessModes();
-    /// What asks the members of the cluster.
+    /// Updates the actions that poll or measure the cluster.
     void refreshPollActions();
     void refreshNode();
     void refreshLabNode();
-    /// To kill and restart a node of ours; `foreign` says why it is none.
+    /// Updates the Kill and Restart actions. A non-empty `disabledReason` disables both.
     void refreshKillAndRestart(const QString& disabledReason, bool isRunning, bool isDown);
     void refreshLab();
 

@@ -8,36 +8,40 @@ class QWidget;
 
 namespace swimscope::gui {
 
-/// A cluster as one is asked about it.
+/// The cluster details shown in confirmation dialogs.
 struct ConfirmationContext {
     explicit ConfirmationContext(const ClusterProfile& cluster, int livePeerCount = 0);
 
-    /// Never empty.
+    /// Display name; never empty.
     QString name;
     bool production = false;
-    /// Other nodes that are alive.
+    /// Number of live nodes other than the local node.
     int livePeers = 0;
-    /// Agents of Serf, who pass on what goes to everybody.
+    /// True in a Serf cluster, whose agents relay broadcasts.
     bool serf = false;
-    /// Why it has kept this computer out; empty when it has not.
+    /// Reason why the last join was refused. Empty if it was not.
     QString refusal = {};
     /// Side effect of joining with the configured tags; empty if there is none.
     QString warning;
 };
 
-/// Sending to a cluster that is marked production is allowed by a decision.
+/// Asks before sending is unlocked for a production cluster. Returns true without asking for other
+/// clusters.
 bool confirmAllowSending(const ConfirmationContext& cluster, QWidget* window);
-/// A member is seen, probed and missed by all the others.
+/// Asks before joining, because all peers will then list and probe the local node.
 bool confirmJoin(const ConfirmationContext& cluster, QWidget* window);
-/// The connection had keys, and none is there any more.
+/// Asks before connecting without a key to a cluster that was encrypted.
 bool confirmConnectWithoutKey(const ConfirmationContext& cluster, QWidget* window);
-/// The tag `role` makes the others take us for one of their servers.
+/// Asks before joining with a `role` tag that makes peers treat the local node as a server.
 bool confirmServerRole(const QString& role, QWidget* window);
-/// Who goes back to the start page ends the session, and `joined` the others see it.
+/// Asks before ending the session to return to the start page. If `joined` is true, peers will see
+/// the leave.
 bool confirmLeave(const QString& cluster, bool joined, QWidget* window);
-/// A message to everybody cannot be taken back; to production its name has to be typed.
+/// Asks before a broadcast, which cannot be recalled. For a production cluster, the user must type
+/// its name.
 bool confirmBroadcast(const ConfirmationContext& cluster, QWidget* window);
-/// Measuring links sends datagrams, which nobody expects of a session that only reads.
+/// Asks before measuring connectivity, because it sends UDP packets from an otherwise read-only
+/// session.
 bool confirmMeasureConnectivity(const ConfirmationContext& cluster, QWidget* window);
 
 }  // namespace swimscope::gui

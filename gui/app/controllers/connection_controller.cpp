@@ -43,7 +43,7 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
     m_pendingProfileId.clear();
     m_sessionDoctor.cancel();
     Q_EMIT diagnosingChanged(false);
-    // The start is announced before it returns, so the name of the cluster has to be there.
+    // The bridge emits started() before start() returns, so the cluster name must be set first.
     const ClusterProfile before = std::exchange(m_cluster, cluster);
     m_cluster.settings.stateFile = cluster.id.isEmpty() ? QString() : m_store.stateFile(cluster.id);
     m_cluster.settings.pendingLeaveDir =
@@ -59,7 +59,7 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
     m_requestedMode = cluster.settings.mode;
     if (cluster.settings.demoNodes == 0 && !cluster.settings.seeds.isEmpty()) {
         m_recents.add(cluster.id, cluster.settings, QDateTime::currentMSecsSinceEpoch());
-        // Known at the next start however this one ends.
+        // Save now, so that the entry survives a crash.
         if (m_persistent) {
             m_recents.save();
         }
@@ -74,7 +74,8 @@ void ConnectionController::startSaved(const QString& id, const QVector<QByteArra
         return;
     }
     ClusterProfile cluster = *found;
-    // Neither a click nor a command line announces anything by itself.
+    // Joining is visible to the cluster, so a single click or command-line option must not trigger
+    // it without confirmation.
     if (cluster.settings.mode == AccessMode::Join &&
         !confirmJoin(ConfirmationContext(cluster), &m_window)) {
         return;
@@ -126,7 +127,7 @@ void ConnectionController::openDialog() {
 
 void ConnectionController::editCurrentConnection() {
     ClusterProfile cluster = m_cluster.settings.demoNodes > 0 ? makeDefaultProfile() : m_cluster;
-    // What was saved since the session began is the newer word.
+    // Prefer the stored profile, which may have been edited since the session began.
     if (const ClusterProfile* saved = m_store.find(cluster.id)) {
         const auto keys = cluster.settings.keys;
         cluster = *saved;
@@ -216,8 +217,8 @@ ConfirmationContext ConnectionController::confirmationContext() const {
     return context;
 }
 
-/// The session tells its level a moment after it was chosen, so what it told last is no reason to
-/// ignore a choice.
+/// The session reports a mode change with a delay, so its last reported mode alone must not cause a
+/// choice to be ignored.
 void ConnectionController::setAccessMode(AccessMode mode) {
     const events::ConnectionState& state = m_bridge.status().connectionState();
     const bool joined = m_requestedMode == AccessMode::Join && state.mode == AccessMode::Join &&
@@ -233,7 +234,7 @@ bool ConnectionController::confirmMeasurement() {
     const bool tcpOnlyMode =
         m_bridge.isRunning() && m_bridge.status().connectionState().mode == AccessMode::ObserveTcp;
     const ConfirmationContext cluster = confirmationContext();
-    // Where nothing will be sent there is nothing to agree to.
+    // No confirmation is needed if no packets will be sent.
     if (!tcpOnlyMode || m_measurementConfirmed || cluster.livePeers < 2 ||
         m_bridge.status().tcpOnly()) {
         return true;

@@ -16,8 +16,8 @@ class ConnectionDialog;
 class KeyStore;
 class SessionBridge;
 
-/// How the window comes to a session: from the dialog, a profile, a recent cluster or the command
-/// line; what it does when the contact fails; and which cluster it was last.
+/// Starts sessions from the connection dialog, a profile, a recent cluster or the command line.
+/// Also handles retries and diagnosis after a connection failure, and tracks the current cluster.
 class ConnectionController final : public QObject {
     Q_OBJECT
 
@@ -25,34 +25,36 @@ public:
     ConnectionController(SessionBridge& bridge, ProfileStore& store, KeyStore& keyStore,
                          QWidget& window);
 
-    /// Of the newest session; empty before the first.
+    /// Returns the profile of the latest session, or a default profile before the first.
     const ClusterProfile& cluster() const { return m_cluster; }
-    /// The profile's name, or else what the cluster is known by.
+    /// Returns the profile's name, falling back to its label or first seed.
     QString clusterName() const;
-    /// The same with all that a question says of it.
+    /// Returns the details of the current cluster that confirmation dialogs show.
     ConfirmationContext confirmationContext() const;
     const RecentClusters& recents() const { return m_recents; }
 
-    /// An error is one sentence; a running session then goes on as before.
+    /// Starts a session. Returns an error message on failure, in which case a running session
+    /// continues.
     QString start(const ClusterProfile& cluster);
-    /// With the keys of the vault, or with the given ones; a failure opens the dialog. Joining is
-    /// asked about first.
+    /// Starts a saved profile with `keys`, or with its stored keys if `keys` is empty. Joining
+    /// requires confirmation. A failure opens the connection dialog.
     void startSaved(const QString& id, const QVector<QByteArray>& keys = {});
     void startRecent(const RecentCluster& recent);
-    /// The dialog, until it is left or a session has started; it begins with a new connection, with
-    /// that of the newest session, with the profiles, or with the given one.
+    /// Runs the connection dialog until it is canceled or a session starts. These variants open it
+    /// with a new connection, the current connection, the saved profiles, or the given profile.
     void openDialog();
     void editCurrentConnection();
     void manageProfiles();
     void openDialog(ClusterProfile cluster, const QString& failure = {});
-    /// Tries the same contact again now.
+    /// Retries the current connection immediately.
     void retry();
-    /// Changes what may be sent while the session runs; joining is asked about first. The last
-    /// choice holds, even one that is made while we still leave.
+    /// Changes the access mode of the running session. Joining requires confirmation. The last
+    /// choice wins, even if it is made while the local node is still leaving.
     void setAccessMode(AccessMode mode);
-    /// Measuring links sends datagrams: whoever only peeks is asked once in a session.
+    /// Returns true if connectivity may be measured. Measuring sends UDP packets, so TCP-only
+    /// Observe mode asks for confirmation once per session.
     bool confirmMeasurement();
-    /// Asks the doctor why the contact fails; its words go to the session's status.
+    /// Runs the connection doctor and stores its diagnosis in the session status.
     void diagnose();
 
     void restore();
@@ -72,13 +74,13 @@ private:
     KeyStore& m_keyStore;
     QWidget& m_window;
     RecentClusters m_recents;
-    /// Other starts hear of what is done here.
+    /// True if recent clusters and unacknowledged leaves are saved for later runs.
     bool m_persistent = false;
     ClusterProfile m_cluster;
     bool m_measurementConfirmed = false;
-    /// The last level that a person chose.
+    /// The access mode that the user chose last.
     AccessMode m_requestedMode = AccessMode::ObserveTcp;
-    /// The profile that starts when its keys are there.
+    /// ID of the profile to start once its keys have been fetched.
     QString m_pendingProfileId;
     ConnectionDoctor m_sessionDoctor;
     ConnectionDoctor m_testDoctor;

@@ -8,7 +8,7 @@
 namespace swimscope::gui {
 namespace {
 
-/// A polite leave takes about 6 s at most; the window waits a little longer and then goes.
+/// A graceful leave takes at most about 6 s, so the timeout is slightly longer.
 constexpr int kTimeoutSeconds = 9;
 
 }  // namespace
@@ -29,7 +29,7 @@ void GracefulShutdown::begin() {
 }
 
 bool GracefulShutdown::requestClose() {
-    // Past the ceiling the bridge's own end finishes what is left.
+    // After the timeout, the bridge finishes the shutdown when it is destroyed.
     if (m_bridge.isIdle() || (m_closing && m_elapsedSeconds >= kTimeoutSeconds)) {
         return true;
     }
@@ -48,7 +48,7 @@ void GracefulShutdown::onTick() {
     }
 }
 
-/// A window that closes has no use for what is still to be shown.
+/// Closes the window without waiting for the remaining events to be displayed.
 void GracefulShutdown::onSessionEnded() {
     if (m_closing) {
         m_window.close();

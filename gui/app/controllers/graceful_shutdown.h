@@ -9,8 +9,8 @@ namespace swimscope::gui {
 class SessionBridge;
 class StatusLine;
 
-/// Ends the session politely, which takes some seconds that the status line counts. A window that
-/// is closed meanwhile waits for the end, up to a ceiling.
+/// Ends the session with a graceful leave and shows the elapsed seconds in the status line. Closing
+/// the window is deferred until the leave completes or times out.
 class GracefulShutdown final : public QObject {
     Q_OBJECT
 
@@ -18,7 +18,8 @@ public:
     GracefulShutdown(SessionBridge& bridge, StatusLine& status, QWidget& window);
 
     void begin();
-    /// Whether the window may close now. If not, it will be closed as soon as it may.
+    /// Returns true if the window can close now. Otherwise starts the leave and closes the window
+    /// when it is done.
     bool requestClose();
 
 private:

@@ -25,10 +25,10 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Saved runs begin so; no script does.
+/// Prefix that distinguishes a saved run from a script.
 constexpr QByteArrayView kSavedRunPrefix = "swimscope run ";
 
-/// Of IPv4 alone: an address is read aloud and typed.
+/// Lists IPv4 addresses only, because the address will be read aloud and typed.
 QList<LabNetwork> listLocalNetworks() {
     QList<LabNetwork> networks;
     for (const session::InterfaceAddress& address : session::listInterfaceAddresses()) {

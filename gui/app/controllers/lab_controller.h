@@ -14,58 +14,58 @@ namespace swimscope::gui {
 class LessonLibrary;
 class SessionBridge;
 
-/// How the window comes to a lab, and what is carried away from it: files and what they are called.
+/// Starts labs and lessons, and saves or exports their runs, scripts, images and counters.
 class LabController final : public QObject {
     Q_OBJECT
 
 public:
     LabController(SessionBridge& bridge, LessonLibrary& lessons, QWidget& window);
 
-    /// The lab that runs or ran last.
+    /// Returns the request of the current or most recent lab.
     const LabRequest& request() const { return m_request; }
-    /// What it is called, in the window's language; empty for a cluster without a lesson.
+    /// Returns the lab's translated title. Empty for a lab without a lesson.
     QString title() const;
-    /// An error is one sentence, shown by the caller.
+    /// Starts a lab. Returns an error message for the caller to show, or an empty string.
     QString start(const LabRequest& request);
-    /// Starts it, or says in a dialog why not.
+    /// Starts a lab and shows any error in a message box.
     void startOrShowError(const LabRequest& request);
     void startWithNodes(int nodes);
-    /// In the order of the library.
+    /// Starts the lesson with this index in the library.
     void startLesson(int currentLessonIndex);
-    /// The one after the lesson that runs or ran last; nothing when there is none.
+    /// Returns the index of the lesson after the current one, or nullopt if there is none.
     std::optional<int> nextLesson() const;
-    /// Asks in a dialog what it shall be made of.
+    /// Opens the dialog for configuring a new lab.
     void openNewLabDialog();
-    /// The same, with a live lab in mind that others in the network can join.
+    /// Opens the new lab dialog, preset to a live lab that other hosts can join.
     void openNetworkLabDialog();
-    /// A script or a saved run; asks for the file when no path is given.
+    /// Opens a script or a saved run. Shows a file dialog if `path` is empty.
     void open(const QString& path = {});
-    /// What a file holds; an error is one sentence.
+    /// Reads a script or saved run into `request`. Returns an error message, or an empty string.
     static QString loadFile(const QString& path, LabRequest& request);
-    /// Asks for a file and writes the run into it.
+    /// Prompts for a file name and saves the run.
     void save();
-    /// Writes the script of the lab into the folder of one's own lessons, to be edited there, or
-    /// wherever a person says.
+    /// Saves the lab's script for editing. The file dialog starts in the user's lesson folder.
     void copyScript();
-    /// Shows that folder in the desktop's way.
+    /// Opens the user's lesson folder in the file manager.
     void openUserLessonsFolder();
-    /// The same as save() with a picture of what a widget shows, called by these words, and with
-    /// the counters of the lab.
+    /// Prompt for a file name and export an image of `view` or the lab's counters. `nameParts` form
+    /// the suggested file name.
     void exportView(QWidget& view, const QStringList& nameParts);
     void exportCounters();
 
 Q_SIGNALS:
     void started();
-    /// Something was written, in words.
+    /// Emitted with a message for the status line, for example after a file was written.
     void statusMessage(const QString& message);
 
 private:
     void runNewLabDialog(const LabRequest& initial);
     void writeSavedRun(const QByteArray& text);
-    /// True when the file is written; else has said why not.
+    /// Returns true on success. On failure, shows the error in a message box.
     bool writeFile(const QString& path, const QByteArray& bytes);
     QString fileBaseName() const;
-    /// Its place in the library; nothing when it is none of these lessons.
+    /// Returns the library index of the current lesson, or nullopt if the lab is not a library
+    /// lesson.
     std::optional<std::size_t> currentLessonIndex() const;
 
     SessionBridge& m_bridge;

@@ -14,14 +14,14 @@ class LessonLibrary;
 class WindowMenus;
 class WindowWidgets;
 
-/// The ways to a lab, from the first screen and from the menus, and what the menus do with it.
+/// Connects the lab actions of the welcome screen and the menus to the lab controller and model.
 class LabMenuBindings final : public QObject {
     Q_OBJECT
 
 public:
     LabMenuBindings(LabModel& lab, LabController& labs, const LessonLibrary& lessons,
                     const WindowWidgets& parts, const WindowMenus& menus, QMainWindow& window);
-    /// Names the lessons anew, in the window's language.
+    /// Rebuilds the lesson lists with titles in the current UI language.
     void rebuildLessonActions();
 
 private:
@@ -33,7 +33,7 @@ private:
     const LessonLibrary& m_lessons;
     const WindowWidgets& m_parts;
     const WindowMenus& m_menus;
-    /// With the line below them.
+    /// The lesson menu entries and the separator below them.
     QList<QAction*> m_lessonActions;
 };
 

@@ -102,7 +102,7 @@ void PageNavigator::connectSession() {
     });
     LabModel& lab = m_bridge.lab();
     connect(&lab, &LabModel::selectionChanged, this, [this, &lab] {
-        // A node that was undone away is nobody's any more.
+        // Clear the selection if an undo removed the selected node.
         const bool removed = lab.findHost(m_node) == sim::kNoHost;
         if (const QString name = lab.nodeName(lab.current()); !name.isEmpty() || removed) {
             selectNode(name);

@@ -10,8 +10,8 @@ class WindowLayout;
 class WindowMenus;
 class WindowWidgets;
 
-/// Which page is open and which node is chosen, on all pages at once; and where a press on a node,
-/// the headline or an alert leads.
+/// Tracks the current page and the selected node across all pages. Also navigates when the user
+/// clicks a node, the headline or an alert.
 class PageNavigator final : public QObject {
     Q_OBJECT
 
@@ -19,21 +19,22 @@ public:
     PageNavigator(SessionBridge& bridge, const WindowWidgets& parts, const WindowMenus& menus,
                   WindowLayout& layout, QObject* parent);
 
-    /// Empty as long as no node is known.
+    /// Returns the selected node's name, or an empty string while no node is known.
     const QString& selectedNode() const { return m_node; }
-    /// A value of SideBar::View.
+    /// Switches to `page`, a SideBar::View value.
     void showPage(int page);
-    /// A value of LabPage::View, on the lab's page.
+    /// Switches to the Lab page and shows `view`, a LabPage::View value.
     void showLabView(int view);
     void selectNode(const QString& name);
-    /// Its row among the nodes, also when a filter hides it.
+    /// Shows the node's row on the Nodes page, even if a filter hides it.
     void showNode(const QString& name);
-    /// What `observer` believes of `node`.
+    /// Shows the cell for `node` and `observer` on the Member views page.
     void showReportedState(const QString& selectedNode, const QString& observer);
     void composeMessageTo(const QString& selectedNode);
-    /// The page where the headline is best seen, with its members chosen.
+    /// Opens the page that best explains the headline and selects the affected nodes.
     void showHeadline();
-    /// By its findingKey(); what is not found any more leads to the headline.
+    /// Shows the finding with this findingKey(), or falls back to showHeadline() if it no longer
+    /// exists.
     void showFinding(const QString& key);
 
 Q_SIGNALS:

@@ -30,7 +30,7 @@ void exportRows(ExportTable rows, const QString& cluster, QWidget& window,
     }
     done(RowExport::tr("Writing %1").arg(path));
     const auto error = std::make_shared<QString>();
-    // Whoever closes the window waits for the file.
+    // The window owns the runner, so closing the window waits until the file is written.
     auto* writer = new TaskRunner(&window);
     writer->run([rows = std::move(rows), path, error] { *error = saveTable(rows, path); },
                 [path, error, writer, &window, done = std::move(done)] {

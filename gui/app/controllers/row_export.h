@@ -9,9 +9,9 @@ class QWidget;
 
 namespace swimscope::gui {
 
-/// Asks for a file and writes the rows into it, as its ending says, while the window goes on. What
-/// has become of it is told to `done` as a sentence; a failure also by a dialog. The file's name
-/// begins with that of the cluster.
+/// Prompts for a file name, which defaults to one starting with `cluster`, and writes `rows` in the
+/// background. The extension selects the format. `done` receives status messages, and a failure
+/// also opens a message box.
 void exportRows(ExportTable rows, const QString& cluster, QWidget& window,
                 std::function<void(const QString&)> done);
 

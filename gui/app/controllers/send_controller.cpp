@@ -23,14 +23,15 @@ namespace {
 
 enum class Recipients { None, One, All };
 
-/// Read as the session will read it, quotes and tabs included; what it refuses sends nothing.
+/// Uses the session's own parser, so quotes and tabs cannot bypass the checks. A line that fails to
+/// parse sends nothing.
 std::optional<session::SessionCommand> parseSessionCommand(const QString& line) {
     auto parsed = session::parseConsoleLine(line.toStdString());
     auto* command = parsed ? std::get_if<session::SessionCommand>(&*parsed) : nullptr;
     return command == nullptr ? std::nullopt : std::optional(std::move(*command));
 }
 
-/// Whom a command would put bytes before.
+/// Returns whether a command sends a payload to no node, one node or all nodes.
 Recipients classifyRecipients(const std::optional<session::SessionCommand>& command) {
     if (!command) {
         return Recipients::None;
@@ -82,7 +83,7 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
         }
     });
     connect(&bridge, &SessionBridge::started, this, [this] {
-        // What is ours needs no care.
+        // Sending is unlocked by default only for a lab or the demo.
         m_parts.banner->setSendingAllowed(m_bridge.status().demo() ||
                                           m_bridge.status().lab() != LabKind::None);
     });
@@ -93,7 +94,7 @@ void SendController::refresh() {
     const bool joined = status.phase() == SessionStatus::Phase::Joined;
     const QString noRecipients = noRecipientsReason();
     if (status.isObserving() && m_parts.banner->isSendingAllowed()) {
-        // Whoever joins again decides anew.
+        // Lock sending, so that the user must allow it again after rejoining.
         m_parts.banner->setSendingAllowed(false);
     }
     MessageComposer& composer = m_parts.pages->messages().composer();
@@ -113,7 +114,7 @@ void SendController::refresh() {
                                  : QString());
 }
 
-/// Joining is what it takes to send: we only read, or were not let in.
+/// Returns true if the session is in Observe mode or its join was refused.
 bool SendController::needsJoinToSend() const {
     const SessionStatus& status = m_bridge.status();
     return m_bridge.isRunning() &&
@@ -121,7 +122,8 @@ bool SendController::needsJoinToSend() const {
             status.connectionState().kind == events::ConnectionState::Kind::Refused);
 }
 
-/// Of a running member; empty when somebody would get what it sends.
+/// Returns the reason why a message from the running local node would reach no peer, or an empty
+/// string.
 QString SendController::noRecipientsReason() const {
     const SessionStatus& status = m_bridge.status();
     if (status.phase() != SessionStatus::Phase::Joined || status.lab() != LabKind::None) {
@@ -138,7 +140,7 @@ QString SendController::noRecipientsReason() const {
 void SendController::updateRecipients() {
     QStringList peers = m_bridge.nodes().nodeNames();
     peers.removeAll(m_bridge.status().nodeName());
-    // Whoever has said goodbye can be shown, and not written to.
+    // Nodes that left or were reaped stay in the table but cannot receive messages.
     peers.removeIf([this](const QString& name) {
         const NodeRecord* record = m_bridge.nodes().record(name);
         return record == nullptr || record->state() == MemberState::Left || record->reapedAt;
@@ -190,7 +192,7 @@ void SendController::measureConnectivity(bool confirmed) {
     if (!confirmed && !m_connections.confirmMeasurement()) {
         return;
     }
-    // What was agreed to here is said to the session as on a terminal.
+    // Pass the confirmation on to the session, as --yes does in the CLI.
     m_bridge.submitLine(QStringLiteral("links --yes"));
 }
 

@@ -12,8 +12,8 @@ class ConnectionController;
 class SessionBridge;
 class WindowWidgets;
 
-/// What a person sends, from the composer or the console: nothing while the strip has it locked,
-/// and what everybody shall hear after a question.
+/// Handles messages from the composer and commands from the console. It blocks sending while the
+/// connection banner has it locked, and asks for confirmation before a broadcast.
 class SendController final : public QObject {
     Q_OBJECT
 
@@ -21,21 +21,24 @@ public:
     SendController(SessionBridge& bridge, const WindowWidgets& parts,
                    ConnectionController& connections, QWidget& window);
 
-    /// As if it was typed into the console.
+    /// Runs `line` as if it had been typed into the console.
     void submitLine(const QString& line);
-    /// Says what is allowed, in the session's and the window's language.
+    /// Updates the composer's limits and enabled state. Call after the session or the language
+    /// changes.
     void refresh();
 
 private:
     void send(const OutgoingMessage& message);
-    /// Whoever is locked out is led to what unlocks: the strip, joining, or a session.
+    /// Starts the step that sending requires: joining, allowing sending in the banner, or
+    /// connecting.
     void unlock();
     bool needsJoinToSend() const;
     QString noRecipientsReason() const;
     void onSendingAllowedChanged(bool allowed);
     void updateRecipients();
     void measureConnectivity(bool confirmed);
-    /// A broadcast to a cluster of others is asked about first.
+    /// Returns true if a broadcast may be sent. Asks for confirmation unless the cluster is a lab
+    /// or the demo.
     bool confirmBroadcastIfNeeded();
 
     SessionBridge& m_bridge;

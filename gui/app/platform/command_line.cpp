@@ -91,7 +91,8 @@ struct Options {
     }
 };
 
-/// "--demo" may stand without its number; the parser knows no optional values.
+/// Inserts the default node count after a bare --demo or --simulate, because QCommandLineParser
+/// does not support optional values.
 QStringList insertDefaultNodeCounts(const QStringList& arguments) {
     QStringList result;
     for (int i = 0; i < arguments.size(); ++i) {
@@ -114,7 +115,8 @@ QStringList insertDefaultNodeCounts(const QStringList& arguments) {
     return result;
 }
 
-/// Reads a whole number in 1..most; on failure says which option was wrong.
+/// Parses an integer from 1 to `maximum`. On failure, sets `error` to a message that names the
+/// option.
 int readNumber(const QCommandLineParser& parser, const QCommandLineOption& option, int maximum,
                QString& error) {
     bool isNumber = false;
@@ -156,7 +158,7 @@ void requireOneOf(const QString& value, const QStringList& choices, const char* 
     }
 }
 
-/// A profile has everything itself; only keys may come from elsewhere.
+/// Handles --profile, which excludes all connection options except keys.
 void readProfile(const QCommandLineParser& parser, const Options& o,
                  const std::optional<std::string>& environmentKeys, StartOptions& start) {
     for (const QCommandLineOption& other :
@@ -176,7 +178,7 @@ void readProfile(const QCommandLineParser& parser, const Options& o,
     start.profileKeys = readKeys(parser, o, environmentKeys, start.error);
 }
 
-/// The lab has its own everything.
+/// Handles --simulate and --live, which exclude most connection options.
 void readLab(const QCommandLineParser& parser, const Options& o, StartOptions& start) {
     LabRequest lab;
     lab.live = parser.isSet(o.live);
@@ -276,7 +278,7 @@ void readConnection(const QCommandLineParser& parser, const Options& o,
     if (demo) {
         settings.demoNodes = readNumber(parser, o.demo, kMaxDemoNodes, start.error);
     }
-    // A cluster of our own, that others are to join, is asked for by an address to listen on.
+    // --bind without --join starts a new cluster that other nodes can join.
     if (demo || observing || parser.isSet(o.join) || parser.isSet(o.bind)) {
         start.connection = settings;
     }

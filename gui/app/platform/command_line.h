@@ -9,23 +9,24 @@
 
 namespace swimscope::gui {
 
-/// What the program was started with.
+/// Parsed command-line options.
 struct StartOptions {
-    /// Absent: the welcome screen.
+    /// Connection to open at startup. If unset, the welcome screen is shown.
     std::optional<ConnectionSettings> connection;
-    /// Name of a saved profile; excludes `connection`. Keys given beside it go before its own.
+    /// Name of a saved profile; mutually exclusive with `connection`. `profileKeys` take precedence
+    /// over the profile's stored keys.
     QString profile;
     QVector<QByteArray> profileKeys;
-    /// "light", "dark", "system"; empty keeps what the settings say.
+    /// "light", "dark" or "system". Empty uses the saved setting.
     QString theme;
-    /// "en", "zh_CN", "system"; empty keeps what the settings say.
+    /// "en", "zh_CN" or "system". Empty uses the saved setting.
     QString language;
-    /// Directory for screenshots; empty is an ordinary run.
+    /// Output directory for the screenshot tour. Empty for a normal run.
     QString screenshotDirectory;
     int screenshotDelaySeconds = 20;
-    /// --help and --version: print this and leave.
+    /// Output of --help or --version. If not empty, the program prints it and exits.
     QString printAndExit;
-    /// One line; not empty means exit 2.
+    /// One-line error message. If not empty, the program exits with status 2.
     QString error;
 };
 
@@ -33,9 +34,10 @@ inline constexpr int kDefaultDemoNodes = 5;
 inline constexpr int kDefaultLabNodes = 20;
 inline constexpr int kDefaultLiveNodes = 10;
 
-/// Reads arguments (the program's name first). Keys come from --key, --key-file and, last, from
-/// `environmentKeys`, the value of SWIMSCOPE_KEYS if it is set: a command line is public. A source
-/// that is named and holds no key is an error, because nobody means to join in the clear by it.
+/// Parses `arguments`, which start with the program name. Keys come from --key, --key-file and then
+/// `environmentKeys` (the value of SWIMSCOPE_KEYS, which unlike a command line is private). A key
+/// source that is specified but empty is an error, to prevent joining without encryption by
+/// accident.
 StartOptions parseCommandLine(const QStringList& arguments,
                               const std::optional<std::string>& environmentKeys);
 

@@ -22,7 +22,7 @@ QString enabledSettingsKey() {
     return QStringLiteral("alerts/wanted");
 }
 
-/// A cluster's name may hold what settings take for a path.
+/// Percent-encodes the cluster name, because QSettings treats slashes as group separators.
 QString mutesSettingsKey(const QString& cluster) {
     return QStringLiteral("alerts/muted-") + QString::fromLatin1(QUrl::toPercentEncoding(cluster));
 }
@@ -53,7 +53,7 @@ DesktopAlerts::DesktopAlerts(const FindingsModel& findings, const SessionStatus&
     m_clock.start();
 }
 
-/// A cluster of others: what happens in our own labs calls nobody.
+/// Returns true for a lab or the demo, which never cause alerts.
 bool DesktopAlerts::isLabOrDemo() const {
     return m_status.demo() || m_status.lab() != LabKind::None;
 }

@@ -17,27 +17,28 @@ namespace swimscope::gui {
 class FindingsModel;
 class SessionStatus;
 
-/// Calls a person back to the window when something of weight begins while nobody looks at it: by a
-/// notification, the window's urgency hint, and an icon where the desktop has a tray. Never about a
-/// lab or the demo. Knows how; AlertPolicy knows when.
+/// Alerts the user to serious problems while the window is inactive, using a desktop notification,
+/// the window's urgency hint and a tray icon. Labs and the demo never cause alerts. AlertPolicy
+/// decides when to alert.
 class DesktopAlerts final : public QObject {
     Q_OBJECT
 
 public:
-    /// `wanted` is the checkable choice of a menu; `cluster` names the cluster that is watched.
-    /// Without `remember` the choice and the mutes are neither read nor kept.
+    /// `enabledAction` is the checkable menu item that turns alerts on, and `cluster` returns the
+    /// current cluster's name. If `persistent` is false, that setting and the muted findings are
+    /// neither loaded nor saved.
     DesktopAlerts(const FindingsModel& findings, const SessionStatus& status,
                   QAction& enabledAction, std::function<QString()> cluster, bool persistent,
                   QWidget& window);
 
     bool isMuted(const QString& findingKey) const { return m_policy.isMuted(findingKey); }
     void mute(const QString& findingKey, bool muted);
-    /// For another cluster than before.
+    /// Resets the alert history and loads the muted findings for a new session.
     void resetForSession();
 
 Q_SIGNALS:
-    /// The window was called to the front from the desktop: show the finding of this findingKey(),
-    /// or how the cluster is when there is none.
+    /// Emitted when the user opens the window from a notification or the tray. `findingKey`
+    /// identifies the finding to show; if it is empty, the cluster status is shown.
     void windowRequested(const QString& findingKey);
 
 private:
@@ -55,11 +56,11 @@ private:
     QWidget& m_window;
     AlertPolicy m_policy;
     DesktopNotifier m_notifier;
-    /// What the notification is about.
+    /// Key of the finding in the current notification.
     QString m_notifiedKey;
     QTimer m_timer;
     QElapsedTimer m_clock;
-    /// Null where there is no tray.
+    /// Null if there is no system tray.
     QSystemTrayIcon* m_tray = nullptr;
 };
 

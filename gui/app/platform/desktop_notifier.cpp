@@ -47,7 +47,7 @@ void DesktopNotifier::show(const QString& title, const QString& body, bool criti
         {QStringLiteral("category"), QStringLiteral("network.error")},
         {QStringLiteral("desktop-entry"), QStringLiteral("swimscope")}};
     QDBusMessage message = makeMethodCall("Notify");
-    // The body may hold markup by the service's rules, and peers choose their names.
+    // Escape the body, because the service interprets markup and node names are untrusted.
     message << QStringLiteral("Swimscope") << m_id << QStringLiteral("swimscope") << title
             << body.toHtmlEscaped() << QStringList{QStringLiteral("default"), tr("Show")} << hints
             << kDefaultTimeout;

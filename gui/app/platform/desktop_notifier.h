@@ -5,21 +5,21 @@
 
 namespace swimscope::gui {
 
-/// Speaks to the desktop's notification service (org.freedesktop.Notifications). Without a bus or a
-/// service nothing is shown, and nothing else happens.
+/// Client of the desktop notification service (org.freedesktop.Notifications). It does nothing if
+/// there is no session bus or service.
 class DesktopNotifier final : public QObject {
     Q_OBJECT
 
 public:
     explicit DesktopNotifier(QObject* parent = nullptr);
-    /// Takes the place of the notification before, so that they never pile up. `critical` ones stay
-    /// until somebody has seen them.
+    /// Shows a notification, replacing the previous one. A `critical` notification stays until it
+    /// is dismissed.
     void show(const QString& title, const QString& body, bool critical);
-    /// Takes the notification away when it is still there.
+    /// Closes the current notification, if any.
     void close();
 
 Q_SIGNALS:
-    /// The person pressed it.
+    /// Emitted when the user clicks the notification.
     void activated();
 
 private Q_SLOTS:
@@ -28,7 +28,7 @@ private Q_SLOTS:
 private:
     void subscribe();
 
-    /// 0 while there is none.
+    /// ID of the current notification, or 0 if there is none.
     quint32 m_id = 0;
     bool m_subscribed = false;
 };

@@ -13,7 +13,7 @@ namespace {
 
 constexpr int kSignals[] = {SIGTERM, SIGINT, SIGHUP};
 
-/// All that a handler may touch.
+/// The eventfd that wakes the event loop. It is the only state that the signal handler accesses.
 volatile std::sig_atomic_t wakeUpFd = -1;
 
 void onSignal(int) {
@@ -27,7 +27,7 @@ void setHandler(int signal, void (*handler)(int)) {
     sigaction(signal, &action, nullptr);
 }
 
-/// By nohup, for one.
+/// Returns true if the signal is ignored, for example under nohup.
 bool isIgnored(int signal) {
     struct sigaction current {};
     sigaction(signal, nullptr, &current);

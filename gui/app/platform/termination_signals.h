@@ -4,9 +4,9 @@
 
 namespace swimscope::gui {
 
-/// Turns what asks a process to end (SIGTERM, SIGINT, SIGHUP) into a Qt signal, so that the window
-/// can leave its cluster first. One at a time, on the GUI thread; without one the three end the
-/// process at once, as ever.
+/// Converts SIGTERM, SIGINT and SIGHUP into a Qt signal, so that the window can leave its cluster
+/// before exiting. Only one instance may exist, on the GUI thread. Without an instance, these
+/// signals terminate the process as usual.
 class TerminationSignals final : public QObject {
     Q_OBJECT
 

@@ -27,11 +27,12 @@ void Translator::setLanguage(const QString& language) {
     QCoreApplication::removeTranslator(&m_qtTranslator);
     const QLocale locale(code == QLatin1String("en") ? QStringLiteral("en_US") : code);
     QLocale::setDefault(m_language == QLatin1String("system") ? QLocale::system() : locale);
-    // Ours is there for English too: it holds the plural forms.
+    // English also has a catalog, which provides the plural forms.
     if (m_appTranslator.load(QStringLiteral(":/i18n/swimscope_%1.qm").arg(code))) {
         QCoreApplication::installTranslator(&m_appTranslator);
     }
-    // The desktop's words for buttons and menus of text fields; without them those stay English.
+    // Qt's own catalog translates standard buttons and text field menus. If it is missing, they
+    // stay in English.
     const QString path = QLibraryInfo::path(QLibraryInfo::TranslationsPath);
     if (m_qtTranslator.load(QStringLiteral("qtbase_%1").arg(code), path)) {
         QCoreApplication::installTranslator(&m_qtTranslator);

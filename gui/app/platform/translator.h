@@ -6,8 +6,8 @@
 
 namespace swimscope::gui {
 
-/// Finds our texts under the bare name of a class: the tool that collects them does not see nested
-/// namespaces, the one that asks for them does.
+/// Looks up translations by unqualified class name. The extraction tool does not see nested
+/// namespaces, but tr() includes them in the context.
 class BareNameTranslator final : public QTranslator {
     Q_OBJECT
 
@@ -17,8 +17,8 @@ public:
                       int n) const override;
 };
 
-/// The window's language: "en", "zh_CN", or "system", which follows the desktop. A change reaches
-/// every widget as QEvent::LanguageChange.
+/// Manages the UI language: "en", "zh_CN", or "system" to follow the desktop. Widgets receive
+/// QEvent::LanguageChange when it changes.
 class Translator final : public QObject {
     Q_OBJECT
 
@@ -26,7 +26,7 @@ public:
     explicit Translator(QObject* parent = nullptr);
     void setLanguage(const QString& language);
     QString language() const { return m_language; }
-    /// What "system" means just now.
+    /// Returns the language code that "system" currently resolves to.
     static QString systemLanguage();
 
 private:

@@ -10,7 +10,7 @@
 namespace swimscope::gui {
 namespace {
 
-/// More would not fit the smallest screen; the connection dialog has them all.
+/// More entries would not fit on the smallest screen. The connection dialog lists them all.
 constexpr int kMaxMenuEntries = 12;
 constexpr int kSwatchSize = 12;
 
@@ -23,7 +23,7 @@ void addClusters(QMenu& menu, ConnectionController& flow, const QList<RecentClus
         const QString name = QString(cluster.name).replace(QLatin1Char('&'), QLatin1String("&&"));
         const QString title =
             cluster.production ? ClusterMenus::tr("%1 (production)").arg(name) : name;
-        // What follows the tab stands at the right, where other entries have their keys.
+        // Text after a tab is right-aligned in the shortcut column.
         QAction* action =
             menu.addAction(QIcon(clusterSwatch(clusterColor(cluster.color), kSwatchSize)),
                            title + QLatin1Char('\t') + accessModeLabel(cluster.settings.mode));

@@ -6,10 +6,11 @@ namespace swimscope::gui {
 
 class ConnectionController;
 
-/// Fills `menu`, at every opening anew, with the clusters of the first screen: each with its colour
-/// and with how it is contacted. A press goes there; joining is asked about first.
+/// Makes `menu` list the recent clusters, with their color and access mode, each time it opens.
+/// Choosing an entry connects to it; joining requires confirmation.
 void setupRecentMenu(QMenu& menu, ConnectionController& flow);
-/// The same with the saved clusters alone, and below them the ways to the connection dialog.
+/// Like setupRecentMenu(), but lists the saved profiles, followed by actions that open the
+/// connection dialog.
 void setupSavedMenu(QMenu& menu, ConnectionController& flow);
 
 }  // namespace swimscope::gui

@@ -26,7 +26,8 @@ struct Badge {
     std::optional<Glyph> mark;
 };
 
-/// As many as the headline speaks of; what is only worth knowing counts where nothing is wrong.
+/// Counts the critical and warning findings, as the headline does. Info findings are counted only
+/// if there are no others.
 Badge makeFindingsBadge(const FindingsModel& findings) {
     const int critical = findings.countBySeverity(diagnosis::Severity::Critical);
     const int warnings = findings.countBySeverity(diagnosis::Severity::Warning);

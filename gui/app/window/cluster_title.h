@@ -14,8 +14,8 @@ class SessionBridge;
 class WindowLayout;
 class WindowWidgets;
 
-/// What the window calls the cluster, and what it says of it wherever one looks: in the title and
-/// the icon, which the desktop shows, in the tool bar, the strip and the rail.
+/// Keeps the cluster's name and status up to date in the window title and icon, the tool bar, the
+/// connection banner and the side bar.
 class ClusterTitle final : public QObject {
     Q_OBJECT
 
@@ -30,7 +30,7 @@ public:
 private:
     void onStatusUpdated();
     void refreshButton();
-    /// What a lab is made of.
+    /// Shows the lab's node count and seed in the connection banner.
     void refreshLabSummary();
 
     SessionBridge& m_bridge;
@@ -39,7 +39,7 @@ private:
     const ConnectionController& m_connections;
     const LabController& m_labs;
     QWidget& m_window;
-    /// As the icon has it.
+    /// Level currently shown in the window icon.
     ClusterHeadline::Level m_level = ClusterHeadline::Level::Unknown;
 };
 

@@ -18,7 +18,7 @@
 namespace swimscope::gui {
 namespace {
 
-/// So that the dialog has room on the smallest screen.
+/// Limits the list so that the dialog fits on the smallest screen.
 constexpr int kListHeight = 420;
 constexpr int kLogoSize = 48;
 
@@ -35,7 +35,7 @@ QVBoxLayout* initDialog(QDialog& dialog, const QString& objectName, const QStrin
     return column;
 }
 
-/// Without the letter that opens it in a menu, which Chinese puts in brackets behind.
+/// Returns the action's text without its mnemonic. Chinese appends the mnemonic in parentheses.
 QString stripMnemonic(const QAction& action) {
     static const QRegularExpression letter(QStringLiteral("\\(&\\w\\)"));
     return action.text().remove(letter).remove(QLatin1Char('&'));

@@ -6,9 +6,9 @@ namespace swimscope::gui {
 
 class WindowMenus;
 
-/// All shortcuts in two columns; modal until closed.
+/// Shows a modal dialog that lists all keyboard shortcuts.
 void showShortcuts(const WindowMenus& menus, QWidget* parent);
-/// Version, licence and what it speaks.
+/// Shows a modal dialog with the version, license and supported protocols.
 void showAbout(QWidget* parent);
 
 }  // namespace swimscope::gui

@@ -141,7 +141,7 @@ void HelpWindow::refresh() {
     highlightMatches(terms);
 }
 
-/// Gives the headings the window's own type, and lists them.
+/// Applies the application's fonts to the headings and fills the table of contents.
 void HelpWindow::styleHeadings() {
     const QSignalBlocker quiet(m_contents);
     m_contents->clear();
@@ -183,7 +183,8 @@ void HelpWindow::highlightMatches(const QStringList& terms) {
     m_text->setExtraSelections(hits);
 }
 
-/// Whoever has typed reads on without leaving the field.
+/// Forwards scroll keys from the search field to the text, so that the user can read without moving
+/// the focus.
 bool HelpWindow::eventFilter(QObject* watched, QEvent* event) {
     if (watched == m_search && event->type() == QEvent::KeyPress) {
         const int key = static_cast<QKeyEvent*>(event)->key();

@@ -13,19 +13,19 @@ class QTextBrowser;
 
 namespace swimscope::gui {
 
-/// The help beside the window: pages, contact levels and words, as resources/help has them in the
-/// window's language. The page that is open comes first; typing leaves what speaks of the words.
+/// Searchable help window that shows the text from resources/help in the UI language. The section
+/// for the current page comes first, and typing hides sections that do not match.
 class HelpWindow final : public QDialog {
     Q_OBJECT
 
 public:
-    /// Topics that follow those of SideBar::View.
+    /// Additional topics, numbered after the values of SideBar::View.
     enum Topic { StartPage = SideBar::ViewCount, Connecting, NewLab, Classroom, Confirmations };
 
     explicit HelpWindow(QWidget* parent);
-    /// The one beside this window, made when it is first asked for.
+    /// Returns the help window of `window`, creating it on first use.
     static HelpWindow& forWindow(QWidget& window);
-    /// A value of SideBar::View or Topic.
+    /// Shows the help for `page`, a SideBar::View or Topic value.
     void showPage(int page);
 
 protected:
@@ -47,7 +47,7 @@ private:
     void highlightMatches(const QStringList& terms);
     void retranslate();
 
-    /// Pages first, in the order of the rail.
+    /// The first chapter describes the pages, in side bar order.
     QList<Chapter> m_chapters;
     int m_page = 0;
     QLineEdit* m_search;
@@ -55,8 +55,9 @@ private:
     QTextBrowser* m_text;
 };
 
-/// F1 while a dialog holds all other windows back: opens a help window of the dialog's own, with
-/// what is about it first. `page` says what the window shows, for dialogs without a topic.
+/// Handles F1 in modal dialogs, which block the main help window, by opening a separate help window
+/// at the dialog's topic. `page` returns the current page, which is used for dialogs without a
+/// topic.
 class DialogHelpFilter final : public QObject {
     Q_OBJECT
 

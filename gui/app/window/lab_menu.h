@@ -8,7 +8,7 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// The lab's place in the menu bar: its time and its faults. Hidden while there is no lab.
+/// The Lab menu, with time controls and faults. It is hidden while no lab is open.
 class LabMenu final : public QMenu {
     Q_OBJECT
 

@@ -79,7 +79,7 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
     m_layout.setSessionVisible(false);
 }
 
-/// What the window shows follows the session.
+/// Connects the signals that keep the window in sync with the session.
 void MainWindow::connectSession() {
     connect(&m_bridge, &SessionBridge::started, this, [this] { m_layout.setSessionVisible(true); });
     connect(&m_bridge, &SessionBridge::stopped, this, &MainWindow::refresh);
@@ -96,7 +96,7 @@ void MainWindow::connectSession() {
     ticker->start(kTickMilliseconds);
 }
 
-/// To a session, to another one, to another contact with the same cluster, and back.
+/// Connects the actions that start, switch, retry or end a session, or change its access mode.
 void MainWindow::connectSessionActions() {
     const WelcomePage* welcome = m_parts.welcome;
     connect(welcome, &WelcomePage::observeRequested, this, [this](const QString& seed) {
@@ -135,7 +135,7 @@ void MainWindow::connectSessionActions() {
     connect(m_menus.quit, &QAction::triggered, this, &QWidget::close);
 }
 
-/// What is asked of one member, wherever it is pressed.
+/// Connects the per-node actions of the row menu, the details view and the menu bar.
 void MainWindow::connectNodeActions() {
     const auto run = [this](const QString& name) {
         m_bridge.setDemoNodeRunning(name, /*running=*/true);
@@ -158,7 +158,7 @@ void MainWindow::connectNodeActions() {
             [this, run] { run(m_pages.selectedNode()); });
     connect(menu, &RowMenu::fetchRequested, this, [this](const QString& name) {
         if (const NodeRecord* node = m_bridge.nodes().record(name)) {
-            // The console tells what came of it.
+            // The result is printed in the console.
             m_bridge.submitLine(QStringLiteral("peek ") + node->address);
             m_layout.setConsoleVisible(true);
             m_pages.showReportedState(name, name);
@@ -166,7 +166,7 @@ void MainWindow::connectNodeActions() {
     });
 }
 
-/// What is asked of all members.
+/// Connects the actions that poll or measure the whole cluster.
 void MainWindow::connectClusterActions() {
     SessionPages& pages = *m_parts.pages;
     connect(&pages.memberViews(), &MemberViewsPage::pollRequested, &m_bridge,
@@ -180,7 +180,7 @@ void MainWindow::connectClusterActions() {
 }
 
 void MainWindow::connectRowActions() {
-    // These are off where the page has no rows.
+    // These actions are disabled on pages without a table.
     connect(m_menus.copyRows, &QAction::triggered, this,
             [this] { RowMenu::copyRows(*m_parts.pages->table(), RowMenu::CopyFormat::Text); });
     connect(m_menus.copyJson, &QAction::triggered, this,
@@ -300,7 +300,8 @@ void MainWindow::closeEvent(QCloseEvent* event) {
 
 bool MainWindow::event(QEvent* event) {
     const bool done = QMainWindow::event(event);
-    // Not at a change of the palette: looking at the desktop's changes it and puts it back.
+    // Do not react to palette changes, because detecting the desktop theme changes the palette
+    // temporarily.
     if (event->type() == QEvent::ThemeChange) {
         ThemeNotifier::instance().refreshDesktopTheme();
     }
@@ -312,7 +313,7 @@ void MainWindow::resizeEvent(QResizeEvent* event) {
     m_layout.fitToWidth();
 }
 
-/// Whatever follows from the state of the session.
+/// Updates everything that depends on the session state.
 void MainWindow::refresh() {
     m_parts.pages->nodes().table().setMode(m_bridge.status().connectionState().mode);
     m_title.refresh();

@@ -18,34 +18,35 @@
 
 namespace swimscope::gui {
 
-/// The window: builds its parts and connects them with each other and with the session. What it can
-/// do stands in the parts, each of which has one concern and a state of its own.
+/// The main window. It creates the widgets and controllers and connects them to each other and to
+/// the session. The behavior itself lives in the controllers.
 class MainWindow final : public QMainWindow {
     Q_OBJECT
 
 public:
     enum class Persistence { Enabled, Disabled };
 
-    /// With Memory::Disabled nothing is read from or written to the settings.
+    /// With Persistence::Disabled, settings are neither loaded nor saved.
     MainWindow(SessionBridge& bridge, Translator& translator, ProfileStore& profiles,
                KeyStore& keyStore, Persistence persistence);
 
-    /// Starts a session with a cluster that was never saved; an error is one sentence, shown by the
-    /// caller.
+    /// Starts a session without a saved profile. Returns an error message for the caller to show,
+    /// or an empty string.
     QString startSession(const ConnectionSettings& settings);
-    /// Starts a lab; an error is one sentence, about a script it names the line.
+    /// Starts a lab. Returns an error message, with the line number for a script error, or an empty
+    /// string.
     QString startLab(const LabRequest& request);
-    /// Starts one with a saved cluster, with the keys of the vault or with these; a failure opens
-    /// the dialog.
+    /// Starts a saved profile with `keys`, or with its stored keys if `keys` is empty. A failure
+    /// opens the connection dialog.
     void startProfile(const QString& id, const QVector<QByteArray>& keys);
     void openConnectionDialog(const ConnectionSettings& settings, const QString& failure = {});
     void showView(int view) { m_pages.showPage(view); }
-    /// A value of LabPage::View, on the lab's page.
+    /// Switches to the Lab page and shows `view`, a LabPage::View value.
     void showLabView(int view) { m_pages.showLabView(view); }
     void selectNode(const QString& name) { m_pages.selectNode(name); }
     void setProjectorMode(bool on) { m_layout.setProjectorMode(on); }
     void setConsoleVisible(bool visible) { m_layout.setConsoleVisible(visible); }
-    /// Repaints what ages.
+    /// Refreshes all time-dependent text.
     void tick();
 
 protected:
@@ -62,7 +63,7 @@ private:
     void connectAlerts(bool persistent);
     void connectHelp();
     void startDemo(int nodes);
-    /// Ends the session, if the person agrees.
+    /// Ends the session after confirmation and shows the start page.
     void goToStartPage();
     void updateRecentClusters();
     void refresh();
@@ -70,7 +71,7 @@ private:
 
     SessionBridge& m_bridge;
     const Persistence m_persistence;
-    // Each is given those above it that it needs, and knows none below.
+    // Declaration order matters: each member depends only on those above it.
     WindowMenus m_menus;
     ConnectionController m_connections;
     LessonLibrary m_lessons;

@@ -29,9 +29,9 @@ namespace {
 
 constexpr int kEventLines = 20;
 constexpr int kRetryMilliseconds = 500;
-/// A view of the lab may have a part of the run gone through again.
+/// Time allowed for a lab view to load, since it may have to replay part of the run.
 constexpr int kLabViewMilliseconds = 1500;
-/// How long a killed node may take to become suspect before the pictures are taken anyway.
+/// Limits the wait for the killed node to become suspect. After that, screenshots are taken anyway.
 constexpr int kMaxRetries = 40;
 
 void saveScreenshot(QWidget& widget, const QString& path) {
@@ -40,8 +40,8 @@ void saveScreenshot(QWidget& widget, const QString& path) {
     }
 }
 
-/// Lets layouts and paint events of the last change happen before a picture is taken, and so long
-/// whatever a view asks of its session.
+/// Runs the event loop for `milliseconds`, then flushes pending layout and paint events before a
+/// screenshot.
 void processEventsFor(int milliseconds = 0) {
     QEventLoop loop;
     QTimer::singleShot(milliseconds, &loop, &QEventLoop::quit);
@@ -120,8 +120,8 @@ void ScreenshotTour::start() {
     QTimer::singleShot(m_seconds * 1000, this, &ScreenshotTour::captureAll);
 }
 
-/// One node dies and one becomes slow, so that there is something to see from the first. A script
-/// has its own troubles.
+/// Kills one node and slows another, so that the screenshots show failures. A scripted lab has its
+/// own faults and is not changed.
 void ScreenshotTour::injectLabFaults() {
     LabModel& lab = m_bridge.lab();
     const auto nodes = static_cast<sim::HostId>(lab.frame().nodes.size());
@@ -155,7 +155,7 @@ void ScreenshotTour::runScenario() {
     }
     m_bridge.submitLine(QStringLiteral("members"));
     m_bridge.submitLine(QStringLiteral("health"));
-    // Somebody else's cluster is looked at and not spoken to.
+    // Without demo nodes this is a real cluster, so send nothing to it.
     if (peers.isEmpty()) {
         return;
     }
@@ -212,8 +212,8 @@ void ScreenshotTour::captureLab(const QString& theme) {
 
 void ScreenshotTour::captureTheme(const QString& theme) {
     ThemeNotifier::instance().apply(parseThemeChoice(theme));
-    // A pointer over the table would hold back the sorting, and only an active window shows a full
-    // selection.
+    // A pointer over the table would suspend sorting, and only an active window shows the selection
+    // in full color.
     QCursor::setPos(0, 0);
     m_window.activateWindow();
     processEventsFor();
@@ -241,7 +241,7 @@ void ScreenshotTour::captureTheme(const QString& theme) {
     m_window.setConsoleVisible(true);
     capture(QStringLiteral("console-") + theme);
     m_window.setConsoleVisible(false);
-    // Pictures are shown to others: nobody's own profiles are in them.
+    // Use an empty profile store, so that the user's profiles do not appear in screenshots.
     const QTemporaryDir empty;
     ProfileStore profiles(empty.path());
     KeyStore keyStore(makeKeyring());

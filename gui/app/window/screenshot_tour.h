@@ -9,8 +9,8 @@ namespace swimscope::gui {
 class MainWindow;
 class SessionBridge;
 
-/// Runs the demo without a person: lets it live, kills a node, sends messages, photographs every
-/// view in both themes, writes a summary, leaves and ends the program with 0.
+/// Unattended run for screenshots. It kills a demo node, sends messages, captures every page in
+/// both themes and writes a summary. It then leaves the cluster and exits with status 0.
 class ScreenshotTour final : public QObject {
     Q_OBJECT
 
@@ -18,9 +18,9 @@ public:
     ScreenshotTour(MainWindow& window, SessionBridge& bridge, const QString& directory, int seconds,
                    QObject* parent = nullptr);
     void start();
-    /// In both themes, before there is a session.
+    /// Captures the welcome screen in both themes. Call before a session starts.
     static void captureWelcomeScreen(MainWindow& window, const QString& directory);
-    /// Members, counts, round trips, the last events and the counters as plain text.
+    /// Returns the members, counts, round-trip times, recent events and counters as plain text.
     static QString summary(SessionBridge& bridge);
 
 private:

@@ -18,9 +18,9 @@
 namespace swimscope::gui {
 namespace {
 
-/// Raised whenever docks or columns change so much that a remembered look would not fit.
+/// Increment when docks or columns change so much that a saved layout no longer fits.
 constexpr int kLayoutVersion = 1;
-/// Raised whenever the node table gets other columns, or other widths of them.
+/// Increment when the node table's columns or their widths change.
 constexpr int kColumnsVersion = 4;
 
 const QStringList& themeNames() {
@@ -59,7 +59,7 @@ void WindowAppearance::connectZoom(const WindowMenus& menus) {
     connect(menus.zoomReset, &QAction::triggered, this, [&zoom] { zoom.setPercent(100); });
 }
 
-/// A choice is kept when it is made in the menu: one of the command line is for once.
+/// Only a choice made in the menu is saved. A command-line option applies to one run.
 void WindowAppearance::connectTheme(const WindowMenus& menus) {
     ThemeNotifier& notifier = ThemeNotifier::instance();
     for (int i = 0; i < menus.themes.size(); ++i) {
@@ -98,7 +98,7 @@ void WindowAppearance::connectMotion(const WindowMenus& menus) {
 
 void WindowAppearance::restoreGeometry(const QByteArray& geometry) {
     m_window.restoreGeometry(geometry);
-    // It may have been on a larger screen.
+    // The geometry may have been saved on a larger screen.
     const QRect available = m_window.screen()->availableGeometry();
     m_window.resize(m_window.size().boundedTo(available.size()));
     const auto within = [](int at, int first, int last) {

@@ -12,8 +12,8 @@ class Translator;
 class WindowLayout;
 class WindowMenus;
 
-/// Theme, language, motion and zoom as a person chooses them, and what of the window's look the
-/// next start finds again.
+/// Applies the user's theme, language, animation and zoom choices, and saves and restores the
+/// window's appearance between runs.
 class WindowAppearance final : public QObject {
     Q_OBJECT
 
@@ -28,7 +28,7 @@ private:
     void connectTheme(const WindowMenus& menus);
     void connectLanguage(const WindowMenus& menus);
     void connectMotion(const WindowMenus& menus);
-    /// Where it was, if the screen still has that room.
+    /// Restores the saved geometry, constrained to the current screen.
     void restoreGeometry(const QByteArray& geometry);
 
     Translator& m_translator;

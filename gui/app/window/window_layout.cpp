@@ -91,7 +91,7 @@ bool WindowLayout::shouldShowDetails() const {
            (view == SideBar::Nodes || view == SideBar::Events);
 }
 
-/// A line about the chosen node, where nothing else on the page says it.
+/// Shows the one-line summary of the selected node unless the page already shows that information.
 void WindowLayout::updateSummary() {
     const int view = m_parts.pages->view();
     m_parts.pages->summary().setDetailsOpen(

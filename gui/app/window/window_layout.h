@@ -11,36 +11,38 @@ namespace swimscope::gui {
 class WindowMenus;
 class WindowWidgets;
 
-/// Which parts of the window are seen: by the page that is open, the width that there is, what a
-/// person wants, and the projector.
+/// Controls which parts of the window are visible, based on the current page, the window width,
+/// user preferences and projector mode.
 class WindowLayout final : public QObject {
     Q_OBJECT
 
 public:
     WindowLayout(const WindowWidgets& parts, const WindowMenus& menus, QMainWindow& window);
 
-    /// The pages of a session are shown, which also outlives it; else the start page.
+    /// Returns true if the session pages are shown instead of the start page. They stay visible
+    /// after the session ends.
     bool isSessionVisible() const { return m_sessionVisible; }
     void setSessionVisible(bool visible);
-    /// After another page was opened. The node's details have no room beside each.
+    /// Updates the details dock after a page change. Only some pages have space for it.
     void updateDocks();
-    /// After another width or zoom.
+    /// Switches between the compact and normal layout after the width or zoom changes.
     void fitToWidth();
 
     void setConsoleVisible(bool visible);
     void setDetailsVisible(bool visible);
     bool isDetailsEnabled() const { return m_detailsEnabled; }
-    /// Shows nothing yet.
+    /// Sets the preference for the details dock without changing its visibility yet.
     void setDetailsEnabled(bool enabled) { m_detailsEnabled = enabled; }
 
-    /// Large type, high contrast, and nothing but the view, the strip and the time.
+    /// Toggles projector mode: large text, high contrast, and only the page, the connection banner
+    /// and the time controls.
     void setProjectorMode(bool on);
     bool isProjectorMode() const { return m_zoomBeforeProjector.has_value(); }
-    /// In percent, as it is without the projector.
+    /// Returns the zoom in percent, ignoring projector mode.
     int zoom() const;
 
 Q_SIGNALS:
-    /// isOpen() was set.
+    /// Emitted by every call to setSessionVisible().
     void sessionVisibilityChanged();
 
 private:
@@ -55,7 +57,7 @@ private:
     QMainWindow& m_window;
     bool m_sessionVisible = false;
     bool m_detailsEnabled = true;
-    /// What the zoom was before the projector.
+    /// Zoom to restore. Set only while projector mode is on.
     std::optional<int> m_zoomBeforeProjector;
     QShortcut* m_exitProjectorShortcut;
 };

@@ -43,7 +43,7 @@ bool WindowMenus::eventFilter(QObject* watched, QEvent* event) {
 QMenu* WindowMenus::addMenu(const char* name) {
     QMenu* menu = m_window.menuBar()->addMenu(QString());
     menu->setObjectName(QLatin1String(name));
-    // What is off says why.
+    // Disabled actions show the reason in their tool tip.
     menu->setToolTipsVisible(true);
     return menu;
 }
@@ -112,7 +112,7 @@ void WindowMenus::makeFileMenu() {
 
 void WindowMenus::makeEditMenu() {
     m_edit = addMenu("editMenu");
-    // Their keys are the lab's own: a text field has an undo of its own.
+    // The lab page handles these shortcuts, so that text fields keep their own undo.
     undo = createAction(m_edit, "actionUndo");
     redo = createAction(m_edit, "actionRedo");
     m_edit->addSeparator();
@@ -158,7 +158,7 @@ void WindowMenus::makeViewMenu() {
                           QStringLiteral("actionMotionReduced")});
     m_view->addSeparator();
     zoomIn = createAction(m_view, "actionZoomIn", QKeySequence(QStringLiteral("Ctrl++")));
-    // The plus needs Shift on many keyboards; the key is meant.
+    // Also accept Ctrl+=, because + requires Shift on many keyboards.
     zoomIn->setShortcuts({zoomIn->shortcut(), QKeySequence(QStringLiteral("Ctrl+="))});
     zoomOut = createAction(m_view, "actionZoomOut", QKeySequence(QStringLiteral("Ctrl+-")));
     zoomReset = createAction(m_view, "actionZoomReset", QKeySequence(QStringLiteral("Ctrl+0")));

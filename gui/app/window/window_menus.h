@@ -10,28 +10,27 @@ class QMenu;
 
 namespace swimscope::gui {
 
-/// Every action of the window with its shortcut and place in the menus. Knows words and keys; what
-/// an action does is connected by the window.
+/// Creates the window's menus and actions with their text and shortcuts. The window connects the
+/// actions.
 class WindowMenus final : public QObject {
     Q_OBJECT
 
 public:
     explicit WindowMenus(QMainWindow& window);
     void retranslate();
-    /// A field that is typed into has keys of its own for some of the menus' shortcuts: there the
-    /// menus come first.
+    /// Gives certain menu shortcuts priority over the editing keys of a focused line edit.
     bool eventFilter(QObject* watched, QEvent* event) override;
     QMenu* helpMenu() const { return m_help; }
     /// All actions that have a shortcut, in menu order.
     QList<QAction*> actionsWithShortcuts() const;
 
     QAction* connectTo;
-    /// Of the clusters one can go back to; filled by the window.
+    /// Menu of recent clusters; filled by the window.
     QMenu* recent;
     QAction* startPage;
     QAction* openDemo;
     QAction* openLab;
-    /// Filled by the window, lessons first.
+    /// Lessons menu. The window inserts the lessons at the top.
     QMenu* lessons;
     QAction* copyLesson;
     QAction* userLessons;
@@ -53,7 +52,7 @@ public:
     QAction* console;
     QList<QAction*> themes;
     QList<QAction*> languages;
-    /// By MotionSettings::Preference.
+    /// Indexed by Motion::Preference.
     QList<QAction*> motions;
     QAction* zoomIn;
     QAction* zoomOut;
@@ -63,14 +62,14 @@ public:
     QAction* projector;
     QAction* nextNode;
     QAction* previousNode;
-    /// By Contact: what may be sent.
+    /// Indexed by AccessMode.
     QList<QAction*> accessModes;
     QAction* ping;
     QAction* message;
     QAction* kill;
     QAction* restart;
     QAction* copyAddress;
-    /// Checkable: alerts on the desktop.
+    /// Checkable action that enables desktop notifications.
     QAction* alerts;
     QAction* help;
     QAction* shortcuts;

@@ -152,7 +152,7 @@ void WindowWidgets::makeCentralWidget(QMainWindow& window, SessionBridge& bridge
     };
     QObject::connect(&bridge, &SessionBridge::labStarting, pages, makeLab,
                      Qt::SingleShotConnection);
-    // An open console leaves it less than it needs.
+    // The welcome view needs to scroll when the console is open.
     centralStack->addWidget(makeScrollArea(centralStack, QStringLiteral("welcomeScroll"), welcome));
     centralStack->addWidget(pages);
     setTabOrderFromLayout(*centralStack);

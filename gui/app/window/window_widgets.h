@@ -24,8 +24,8 @@ class SideBar;
 class WelcomePage;
 class WindowMenus;
 
-/// The widgets of the window, where each stands and what it is called. Knows no behaviour: when a
-/// part is seen, and what follows from a press on it, is for others to say.
+/// Creates, positions and names the main window's widgets. Visibility and behavior are handled by
+/// the controllers.
 class WindowWidgets final {
     Q_DECLARE_TR_FUNCTIONS(WindowWidgets)
 
@@ -34,24 +34,25 @@ public:
                   ConnectionController& connections);
     void retranslate();
 
-    /// At the top: ways to a session, what the cluster is called, how many members are how.
+    /// Top tool bar, with the connection buttons, the cluster name and the node counts by state.
     QToolBar* toolBar;
     QPushButton* cluster;
     StateCounts* counts;
-    /// Below it, while there is a session: what may be sent, and how the cluster is.
+    /// Second row, shown during a session: the connection banner and the cluster headline.
     QToolBar* bannerBar;
     ConnectionBanner* banner;
     HeadlineBar* headline;
-    /// At the left.
+    /// Page navigation on the left.
     QToolBar* sideToolBar;
     SideBar* sideBar;
-    /// In the middle: the start page, or the pages of a session.
+    /// Central widget: the start page or the session pages.
     QStackedWidget* centralStack;
     WelcomePage* welcome;
     SessionPages* pages;
-    /// Half of all widgets, so it is made when the first lab begins (SessionBridge::labStarting).
+    /// Created when the first lab starts (SessionBridge::labStarting), because it accounts for half
+    /// of all widgets.
     LabPage* lab = nullptr;
-    /// At the right and below, or wherever a person puts them.
+    /// Docks, on the right and at the bottom by default.
     QDockWidget* detailsDock;
     NodeDetailsView* details;
     QDockWidget* consoleDock;

@@ -27,7 +27,7 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kQuestionWidth = 280;
-/// Reasons are whole sentences.
+/// Wider than the question, because explanations are full sentences.
 constexpr int kExplanationWidth = 440;
 constexpr std::size_t kMaxProblems = 2;
 
@@ -160,7 +160,7 @@ void LessonCard::refresh() {
         return Q_EMIT captionChanged({});
     }
     updateCaption();
-    // A question stays where it can be seen, and so do its reasons.
+    // Expand the card so that a pending question or its explanation is visible.
     if ((m_guide->isAwaitingAnswer() || m_guide->isShowingExplanation()) && m_collapsed) {
         setCollapsed(false);
     }
@@ -192,7 +192,7 @@ void LessonCard::updateCaption() {
 void LessonCard::updateAssertions() {
     QStringList passed;
     for (const LessonGuide::PassedAssertion& each : m_guide->passedAssertions()) {
-        // What was so then need not be so now.
+        // Include the time, because the assertion may no longer be true.
         passed << tr("at %1: %2")
                       .arg(TimeText::formatDuration(each.at.time_since_epoch()),
                            LessonText::formatAssertion(m_model, *each.assertion));

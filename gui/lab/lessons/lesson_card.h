@@ -18,9 +18,9 @@ class LessonGuide;
 class LessonProgress;
 class PredictionPanel;
 
-/// What a lesson says at the present time, the prediction that it asks for, and which of its claims
-/// have held. Hidden when the script has nothing to say to people. It is one class because the step
-/// that is shown decides about all of its parts.
+/// Shows the current lesson caption, its prediction question and the assertions that have passed.
+/// Hidden if the script has no captions or questions. Kept as one class because the current step
+/// determines the state of every part.
 class LessonCard final : public QFrame {
     Q_OBJECT
 
@@ -28,17 +28,18 @@ public:
     explicit LessonCard(LabModel& model, QWidget* parent = nullptr);
     void setCollapsed(bool collapsed);
     bool collapsed() const { return m_collapsed; }
-    /// There is a script that tells people something.
+    /// Returns true if the script has captions or questions.
     bool hasLesson() const;
-    /// One below the other what else stands side by side.
+    /// Stacks the caption and the question vertically instead of side by side.
     void setNarrow(bool narrow);
     PredictionPanel& prediction() const { return *m_prediction; }
     const LessonCues& cues() const { return *m_cues; }
 
 Q_SIGNALS:
-    /// Something else is told or asked.
+    /// Emitted when the lesson moves to another caption or question, or selects a node.
     void stepChanged();
-    /// What stands there now, for pages on which the card does not; empty without a lesson.
+    /// Emitted with the current caption, for pages that do not show the card. The caption is empty
+    /// if there is no lesson.
     void captionChanged(const QString& caption);
 
 private:

@@ -58,7 +58,7 @@ void LessonCues::onFrame() {
     }
     const base::Instant before = m_lastTime;
     m_lastTime = frame.now;
-    // In a jump nobody watches; where it ends, the speed is that of the place.
+    // Cues are skipped during a seek, so apply the scripted speed once the seek ends.
     if (std::exchange(m_seeking, frame.seekProgress.has_value()) && !m_seeking) {
         playAt(scriptedSpeed());
     }
@@ -69,7 +69,7 @@ void LessonCues::onFrame() {
     if (!frame.running || m_seeking) {
         return;
     }
-    // Obeying one may bring the next frame.
+    // Iterate over a copy, because applying a cue may deliver the next frame re-entrantly.
     const std::vector<LessonStep> cues = m_cues;
     for (const LessonStep& cue : cues) {
         if (cue.at > before && cue.at <= frame.now) {
@@ -137,7 +137,7 @@ double LessonCues::scriptedSpeed() const {
     return speed;
 }
 
-/// Of the news that began last.
+/// Highlights the nodes that have received the most recent gossip about `subject`.
 void LessonCues::highlightInformedNodes(sim::HostId subject) {
     if (m_marks == nullptr) {
         return;

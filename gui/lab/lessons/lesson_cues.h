@@ -11,20 +11,22 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// Guides the eye as the script of a run says: selects nodes, changes the view and the speed.
+/// Applies the presentation cues of a lab script: selects nodes and changes the view, viewpoint and
+/// playback speed.
 class LessonCues final : public QObject {
     Q_OBJECT
 
 public:
     explicit LessonCues(LabModel& model, QObject* parent = nullptr);
-    /// Takes the run to that time and shows what the lesson shows there. Whoever goes elsewhere by
-    /// other means keeps what he looks at.
+    /// Seeks to `at` and then applies the cues in effect at that time. Seeking by other means
+    /// leaves the user's view and selection unchanged.
     void seekTo(base::Instant at);
 
 Q_SIGNALS:
-    /// Another view is to be shown. A lesson begins with its own, or with the map.
+    /// Requests a view change. Also emitted when a lesson starts, with its initial view (default:
+    /// the map).
     void viewRequested(swimscope::sim::ShowViewCue::View view);
-    /// A node was selected, for people to look at while they read on.
+    /// Emitted when a cue selects a node.
     void nodeSelected();
 
 private:
@@ -32,10 +34,10 @@ private:
     void loadScript();
     void applyCue(const sim::Cue& cue);
     bool hasReachedTarget() const;
-    /// The last word of each kind up to the present time.
+    /// Applies the most recent cue of each kind, except speed and stop cues.
     void applyLatestCues();
     void playAt(double speed);
-    /// That the lesson has at the present time.
+    /// Returns the playback speed that the script sets for the current time.
     double scriptedSpeed() const;
     void highlightInformedNodes(sim::HostId subject);
 
@@ -44,10 +46,11 @@ private:
     std::shared_ptr<const std::vector<sim::Mark>> m_marks;
     std::vector<LessonStep> m_cues;
     base::Instant m_lastTime{base::Duration(-1)};
-    /// The speed that the lesson set last. Who has chosen another keeps it.
+    /// Speed last set by the lesson. If the user has chosen a different speed, cues do not override
+    /// it.
     double m_speed = 1;
     bool m_seeking = false;
-    /// Where somebody was led from and to.
+    /// Start and target times of a pending seekTo().
     struct SeekRange {
         base::Instant from{};
         base::Instant to{};

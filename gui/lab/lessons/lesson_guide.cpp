@@ -10,11 +10,11 @@ namespace swimscope::gui {
 
 namespace {
 
-/// A run that goes fast is beyond its question before it can be stopped; from here on it is taken
-/// back to it.
+/// A fast run passes a question before it can be paused. If it overshoots by more than this, the
+/// guide seeks back.
 constexpr base::Duration kOvershoot = std::chrono::milliseconds(100);
 
-/// The claim of that line did not hold.
+/// Returns true if the assertion on the given script line failed.
 bool hasAssertionFailed(const sim::LabFrame& frame, std::size_t line) {
     return std::any_of(frame.problems.begin(), frame.problems.end(),
                        [line](const base::Phrase& problem) {
@@ -69,7 +69,7 @@ const sim::ScriptEntry* LessonGuide::findReachedQuestion(base::Instant before,
     return nullptr;
 }
 
-/// Who predicted nothing is not stopped for reasons.
+/// Only answered questions count, so a user who skipped one is not paused for its explanation.
 const sim::Prediction* LessonGuide::findRevealedQuestion(base::Instant before,
                                                          base::Instant now) const {
     for (const LessonStep& step : m_steps) {
@@ -90,7 +90,7 @@ void LessonGuide::onFrame() {
     } else if (frame.marks != m_marks) {
         updateStepTimes();
     }
-    // On real sockets nothing can be stopped, and in a jump nobody watches.
+    // A lab on real sockets cannot be paused, and a seek should not stop at questions.
     const bool isPlaying = frame.running && !frame.live && !frame.seekProgress;
     const base::Instant before = m_lastTime;
     m_lastTime = frame.now;
@@ -100,7 +100,7 @@ void LessonGuide::onFrame() {
     m_taskDone = isFinished() && (m_taskDone || frame.taskDone);
     if (m_pauseReason != PauseReason::None) {
         m_stopped = m_stopped || !frame.running;
-        // Somebody ran it on by other means, or went elsewhere.
+        // The pause ends if the user resumed or seeked with other controls.
         const bool left =
             m_stopped && (frame.running || (!frame.seekProgress && !isAtPausePoint()));
         m_pauseReason = left ? PauseReason::None : m_pauseReason;

@@ -13,60 +13,59 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// Where a run stands in what its script tells: the caption that holds, the question that is open,
-/// the claims that have held. Stops the run when it comes to a question, so that a person predicts
-/// before what is asked about happens, and again when the run has judged what was predicted, until
-/// the reasons are read.
+/// Tracks progress through a lesson script: the current caption, the open question and the passed
+/// assertions. Pauses the run at each question so that the user can predict what happens, and again
+/// when the answer is revealed so that the user can read the explanation.
 class LessonGuide final : public QObject {
     Q_OBJECT
 
 public:
     explicit LessonGuide(LabModel& model, QObject* parent = nullptr);
 
-    /// Null without a script.
+    /// Returns the current script, or null if there is none.
     const sim::Script* script() const { return m_script.get(); }
-    /// The script tells something to people.
+    /// Returns true if the script has captions or questions.
     bool hasSteps() const { return !m_steps.empty(); }
-    /// Of captions and questions, so many have come and so many there are.
+    /// Returns the number of steps (captions and questions) reached so far.
     std::size_t step() const;
     std::size_t stepCount() const { return m_steps.size(); }
-    /// When each step comes, as far as that is known: one that waits for an event has no time
-    /// before the run has brought it.
+    /// Returns the time of a step, or nullopt if the step is triggered by an event that has not
+    /// occurred yet.
     std::optional<base::Instant> stepTime(std::size_t step) const;
-    /// The text that holds now; null before the first.
+    /// Returns the current caption, or null before the first one.
     const sim::Caption* caption() const;
-    /// The question that came last; null before the first.
+    /// Returns the most recent question, or null before the first one.
     const sim::Prediction* question() const;
-    /// The run waits for an answer to it.
+    /// Returns true while the run is paused for an answer to question().
     bool isAwaitingAnswer() const { return m_pauseReason == PauseReason::Question; }
-    /// The run has judged what was predicted, and waits until the reasons are read.
+    /// Returns true while the run is paused to show the explanation of the answer.
     bool isShowingExplanation() const { return m_pauseReason == PauseReason::Explanation; }
-    /// The run has shown what becomes of question().
+    /// Returns true once the run has reached the time that reveals the answer to question().
     bool isAnswerRevealed() const;
-    /// What was chosen for question(); nothing before. A run that goes back to before a question
-    /// asks it anew.
+    /// Returns the user's choice for question(), or nullopt if there is none. Seeking back to
+    /// before a question clears its answer.
     std::optional<int> answer() const;
     void setAnswer(int choice);
-    /// Runs on, answered or not.
+    /// Resumes the run, whether or not the question was answered.
     void resume();
     struct PassedAssertion {
         base::Instant at{};
         const sim::ScriptAssertion* assertion = nullptr;
     };
-    /// Claims that have been checked by now and held then, oldest first.
+    /// Returns the assertions that have been checked so far and passed, oldest first.
     std::vector<PassedAssertion> passedAssertions() const;
-    /// The script has told and checked all it has.
+    /// Returns true once the run has reached the end of the script.
     bool isFinished() const;
-    /// What the lesson leaves to be done by oneself; null before its end and where there is
-    /// nothing.
+    /// Returns the exercise that follows the lesson, or null if there is none or the lesson has not
+    /// finished.
     const sim::Task* task() const;
-    /// It has been done, whatever has happened since.
+    /// Returns true if the task has been completed, even if its condition no longer holds.
     bool isTaskDone() const { return m_taskDone; }
-    /// Claims of the script, those about its end included.
+    /// Returns the number of assertions in the script, including those checked at the end.
     std::size_t assertionCount() const;
 
 Q_SIGNALS:
-    /// Something else is told, asked or checked.
+    /// Emitted when the caption, question, answer or assertion results change.
     void changed();
 
 private:
@@ -76,11 +75,12 @@ private:
     void updateStepTimes();
     void pauseAt(PauseReason reason, base::Instant at);
     bool isAtPausePoint() const;
-    /// What changes only when something is told, asked or checked.
+    /// Summary of the lesson state, compared between frames to decide whether to emit changed().
     using Progress =
         std::tuple<std::size_t, std::size_t, PauseReason, std::size_t, bool, bool, bool>;
     Progress progress() const;
-    /// The question that the run has come to, and the one that it has answered just now.
+    /// These return the unanswered question reached, or the answered question revealed, in (before,
+    /// now]. They return null if there is none.
     const sim::ScriptEntry* findReachedQuestion(base::Instant before, base::Instant now) const;
     const sim::Prediction* findRevealedQuestion(base::Instant before, base::Instant now) const;
     const sim::ScriptEntry* questionEntry() const;
@@ -88,16 +88,16 @@ private:
 
     LabModel& m_model;
     std::shared_ptr<const sim::Script> m_script;
-    /// Captions and questions, claims: in order of time.
+    /// Captions and questions (m_steps) and assertions, each sorted by time.
     std::vector<LessonStep> m_steps;
     std::vector<const sim::ScriptEntry*> m_assertions;
-    /// From which the times of steps were learnt.
+    /// Timeline marks from which the step times were computed.
     std::shared_ptr<const std::vector<sim::Mark>> m_marks;
-    /// By the line of the question.
+    /// The user's choices, keyed by the script line of the question.
     std::map<std::size_t, int> m_answers;
     base::Instant m_lastTime{base::Duration(-1)};
     PauseReason m_pauseReason = PauseReason::None;
-    /// The lab has stopped for it.
+    /// True once the lab has actually stopped for the current pause.
     bool m_stopped = false;
     bool m_taskDone = false;
     Progress m_progress{};

@@ -18,7 +18,7 @@ constexpr int kDashWidth = 20;
 constexpr int kDashGap = 4;
 constexpr int kDashHeight = 4;
 constexpr int kTotalWidth = 120;
-/// Room to be hit with a pointer, above and below the dashes.
+/// Height of the clickable area, which extends above and below the dashes.
 constexpr int kTargetHeight = 20;
 
 }  // namespace

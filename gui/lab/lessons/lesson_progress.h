@@ -4,8 +4,8 @@
 
 namespace swimscope::gui {
 
-/// How far a lesson has come: a dash for every step, filled when it has been told. A click on one,
-/// or Left and Right, goes to that step. Many steps become one line.
+/// Lesson progress indicator with one dash per step, filled once the step is reached. Clicking a
+/// dash or pressing Left or Right selects a step. With many steps it draws a continuous bar.
 class LessonProgress final : public QWidget {
     Q_OBJECT
 
@@ -15,7 +15,7 @@ public:
     QSize sizeHint() const override;
 
 Q_SIGNALS:
-    /// Counted from 0.
+    /// Emitted with the zero-based index of the step that the user selected.
     void stepSelected(int step);
 
 protected:

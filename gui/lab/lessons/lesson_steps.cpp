@@ -6,7 +6,7 @@ namespace swimscope::gui {
 
 namespace {
 
-/// What is written on the time line when somebody comes to hold a node for that state.
+/// Returns the kind of timeline mark recorded when a node is reported in `state`.
 sim::MarkKind markKindForState(swim::State state) {
     switch (state) {
         case swim::State::Suspect:

@@ -6,15 +6,15 @@
 
 namespace swimscope::gui {
 
-/// Something that a script tells or shows, and when it comes: kNotTriggered as long as the event
-/// that it waits for has not happened.
+/// A script entry and the time at which it takes effect. The time is kNotTriggered until the
+/// entry's trigger event occurs.
 struct LessonStep {
     base::Instant at{};
     const sim::ScriptEntry* entry = nullptr;
 };
 inline constexpr base::Instant kNotTriggered = base::Instant::max();
 
-/// Gives each step its time, by the marks of the run, and puts them in its order.
+/// Computes each step's time from the run's timeline marks and sorts the steps by time.
 void resolveStepTimes(std::vector<LessonStep>& steps, const std::vector<sim::Mark>* marks);
 
 }  // namespace swimscope::gui

@@ -20,8 +20,8 @@ struct AssertionVisitor : Cases... {
 template <typename... Cases>
 AssertionVisitor(Cases...) -> AssertionVisitor<Cases...>;
 
-/// Chinese sets a blank beside Latin letters and none between its own; which of the two "everybody"
-/// stands for, a template cannot know.
+/// Chinese puts a space next to Latin text but not between Han characters. A translated template
+/// cannot know which of the two an argument will be, so the extra spaces are removed afterward.
 QString removeSpacesBetweenHan(QString text) {
     static const QRegularExpression blank(QStringLiteral("(?<=\\p{Han}) (?=\\p{Han})"));
     return text.remove(blank);

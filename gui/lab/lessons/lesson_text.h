@@ -9,18 +9,18 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// What a script says, in the window's language.
+/// Formats lesson script content in the UI language.
 class LessonText {
     Q_DECLARE_TR_FUNCTIONS(LessonText)
 
 public:
-    /// English where the script has nothing in the window's language.
+    /// Returns the text for the UI language, falling back to English.
     static QString localize(const sim::Translations& texts);
-    /// "n-0003 is suspect for everybody"
+    /// Describes an assertion, for example "n-0003 is suspect for everybody".
     static QString formatAssertion(const LabModel& model, const sim::ScriptAssertion& assertion);
-    /// The number in "line 12: ...", where the lab says what went wrong; 0 when there is none.
+    /// Returns the line number of a lab error of the form "line 12: ...", or 0 if it has none.
     static std::size_t parseLineNumber(const std::string& problem);
-    /// The whole script as a person reads it: times, captions, questions, claims.
+    /// Formats the whole script as readable text, with times, captions, questions and assertions.
     static QString formatTranscript(const LabModel& model, const sim::Script& script);
 
 private:

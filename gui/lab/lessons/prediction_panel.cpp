@@ -153,7 +153,7 @@ QString PredictionPanel::explanation(int correct) const {
     return reasons.join(QLatin1Char('\n'));
 }
 
-/// A prediction is judged when the run has shown what happens, not before.
+/// Shows whether the prediction was correct, but only after the run has revealed the answer.
 void PredictionPanel::showResult(const QStringList& texts, int correct) {
     const auto answer = m_guide.answer();
     const bool isRevealed = m_guide.isAnswerRevealed() && !m_guide.isAwaitingAnswer();
@@ -170,7 +170,8 @@ void PredictionPanel::showResult(const QStringList& texts, int correct) {
             tr("The run shows it at %1.")
                 .arg(TimeText::formatDuration(m_guide.question()->answeredAt.time_since_epoch()));
     }
-    // Until a person goes on; who predicted nothing was not stopped for them.
+    // Show the explanation until the user resumes. If the user did not answer, the run never
+    // paused, so keep showing it.
     const bool showExplanation = isRevealed && (m_guide.isShowingExplanation() || !answer);
     const QString because = showExplanation ? explanation(correct) : QString();
     m_explanationLabel->setText(because);
@@ -205,7 +206,7 @@ void PredictionPanel::showChoices(const QStringList& texts, int correct) {
     }
 }
 
-/// Who ran on without an answer may still predict, until the run has shown it.
+/// A user who resumed without answering can still answer until the result is revealed.
 void PredictionPanel::choose(int index) {
     m_resumeButton->setDefault(true);
     if (!m_guide.isAwaitingAnswer()) {
@@ -217,7 +218,7 @@ void PredictionPanel::resume() {
     if (!m_guide.answer() && m_group->checkedId() >= 0) {
         m_guide.setAnswer(m_group->checkedId());
     }
-    // Else the focus would leave the button that goes for whatever comes next.
+    // Take the focus first. Otherwise hiding the button would move it to an arbitrary widget.
     setFocus();
     m_guide.resume();
 }

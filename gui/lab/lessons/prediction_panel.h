@@ -16,8 +16,8 @@ namespace swimscope::gui {
 class GlyphLabel;
 class LessonGuide;
 
-/// What a lesson asks of people: a prediction, judged by the run with its reasons, and at the end
-/// something to do by oneself.
+/// Shows a lesson's multiple-choice question, then the result and explanation once the run reveals
+/// the answer. At the end of the lesson it shows the exercise.
 class PredictionPanel final : public QWidget {
     Q_OBJECT
 
@@ -25,7 +25,7 @@ public:
     explicit PredictionPanel(LessonGuide& guide, QWidget* parent = nullptr);
     void refresh();
     bool hasExplanation() const { return m_hasExplanation; }
-    /// There is a lesson after this one.
+    /// Sets whether another lesson follows, which enables the "Next lesson" button.
     void setHasNext(bool hasNext);
 
 Q_SIGNALS:
@@ -38,7 +38,8 @@ private:
     struct Choice {
         QWidget* line;
         QRadioButton* button;
-        /// Beside it, because a button does not break its text into lines. A click on it chooses.
+        /// A separate label, because QRadioButton does not wrap text. Clicking it selects the
+        /// choice.
         QLabel* text;
         GlyphLabel* resultIcon;
     };
@@ -48,7 +49,8 @@ private:
     void showTask();
     void showChoices(const QStringList& texts, int correct);
     void showResult(const QStringList& texts, int correct);
-    /// Why the choice that was made is not right, and why the right one is.
+    /// Returns the explanation of the user's wrong choice, if any, followed by that of the correct
+    /// choice.
     QString explanation(int correct) const;
     void choose(int index);
     void resume();
@@ -65,7 +67,7 @@ private:
     QPushButton* m_next;
     bool m_hasNext = false;
     bool m_hasExplanation = false;
-    /// The question whose choices are shown.
+    /// The question whose choices are currently displayed. Only compared, never dereferenced.
     const void* m_currentQuestion = nullptr;
 };
 

@@ -25,7 +25,7 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kAnimationIntervalMs = 16;
-/// A frame that came just now has been painted already.
+/// An animation tick is skipped if the map was painted less than this long ago.
 constexpr qint64 kMinRepaintIntervalMs = 25;
 constexpr int kMeasuredNames = 60;
 constexpr int kHeaderHeight = 36;
@@ -140,7 +140,7 @@ void LabMap::arrange() {
         names.push_back(m_model.nodeName(nodes[static_cast<std::size_t>(i)].id));
         widest = std::max(widest, i < measured ? metrics.horizontalAdvance(names.back()) : 0);
     }
-    // Corners speak above a grid and below it; a ring leaves its corners free.
+    // A grid needs space above and below for the corner captions. A ring leaves the corners free.
     const double head = shape == MapShape::Ring ? 0 : scaled(kHeaderHeight);
     const double foot = shape == MapShape::Ring ? 0 : scaled(kFooterHeight);
     const QSizeF area(width(), std::max(60.0, height() - head - foot));
@@ -187,7 +187,7 @@ void LabMap::onFrame() {
     update();
 }
 
-/// Starting anew would put off the next tick each time.
+/// Starts the timer only if it is idle, because restarting it would keep postponing the next tick.
 void LabMap::startAnimation() {
     if (!m_animationTimer.isActive()) {
         m_animationTimer.start();
@@ -262,7 +262,8 @@ void LabMap::paintEvent(QPaintEvent*) {
     }
 }
 
-/// Another way of looking is no change of anybody.
+/// Paints ripples around nodes that changed state. Switching the viewpoint or the actual-state
+/// option does not count as a change.
 void LabMap::paintRipples(QPainter& painter) {
     const bool sameView =
         m_ripples.setViewpoint(m_scene.showActualState, m_model.frame().viewpoint);

@@ -15,47 +15,49 @@
 
 namespace swimscope::gui {
 
-/// The cluster as one painted picture: nodes in a ring, in zones or in a matrix, what flies between
-/// them. MapPointer and MapKeys are what can be done to it. Nodes are a picture that is kept
-/// (MapNodesLayer); what moves is painted over it. Nodes are numbered from 0, as in the frame.
-/// It is one class because a picture is painted from one scene, whatever changes it.
+/// Widget that draws the cluster as a ring, zones or a matrix, with the messages in flight.
+/// MapPointer and MapKeys handle input. MapNodesLayer caches the nodes, and animations are painted
+/// on top. Node indexes are zero-based, as in the frame. Kept as one class because every change
+/// repaints from the same scene.
 class LabMap final : public QWidget {
     Q_OBJECT
 
 public:
     explicit LabMap(LabModel& model, QWidget* parent = nullptr);
 
-    /// Nothing: what suits the number of nodes. What does not fit is not taken.
+    /// Sets the layout shape, or picks one by node count if `shape` is empty. A shape that cannot
+    /// hold all nodes is ignored.
     void setShape(std::optional<MapShape> shape);
     MapShape shape() const { return m_scene.layout.shape(); }
-    /// By the truth instead of the viewpoint's belief.
+    /// Shows each node's actual state instead of the state reported by the viewpoint node.
     void setShowActualState(bool enabled);
-    /// The next drag draws a partition.
+    /// When enabled, the next drag draws a lasso that partitions the network.
     void setPartitioning(bool on);
     bool isPartitioning() const { return m_partitioning; }
-    /// Around a pixel; without one around the middle.
+    /// Zooms around the given widget position, or around the center by default.
     void zoomBy(double factor, std::optional<QPointF> around = {});
     void pan(const QPointF& by);
     void zoomToFit();
     void ensureVisible(int node);
-    /// The pointer is over this node; -1 for none.
+    /// Sets the node under the mouse pointer, or -1 for none.
     void setHoveredNode(int node);
-    /// A sentence at the foot of the map.
+    /// Sets the note shown at the bottom of the map.
     void setNote(const QString& note);
 
     const MapScene& scene() const { return m_scene; }
     const MapFlights& flights() const { return m_flights; }
-    /// On the screen; for tests and screen readers.
+    /// Returns a node's bounding rectangle in widget coordinates, for tests and screen readers.
     QRect nodeRect(int node) const;
     QString nodeDescription(int node) const;
     int currentIndex() const { return m_scene.indexOf(m_model.current()); }
-    /// Node under a pixel, -1 for none.
+    /// Returns the index of the node at a widget position, or -1.
     int nodeAt(const QPointF& pixel) const;
     QSize sizeHint() const override { return {640, 460}; }
     QSize minimumSizeHint() const override { return {320, 240}; }
 
 Q_SIGNALS:
-    /// The lab stands elsewhere: another number of nodes, another shape.
+    /// Emitted after the nodes are laid out again, for example when their number or the shape
+    /// changes.
     void shapeChanged();
     void partitioningChanged(bool on);
     void messageSelected(quint64 serial);
@@ -89,7 +91,7 @@ private:
     std::optional<MapShape> m_requestedShape;
     QString m_note;
     QElapsedTimer m_wallClock;
-    /// Between frames that come slowly.
+    /// Drives animation between frames when frames arrive slowly.
     QTimer m_animationTimer;
     qint64 m_paintedAt = 0;
     bool m_fitted = true;

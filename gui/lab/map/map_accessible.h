@@ -2,8 +2,8 @@
 
 namespace swimscope::gui {
 
-/// Has screen readers see the map as a list of its nodes. Called before the first map is made;
-/// again is harmless.
+/// Exposes the map to screen readers as a list of nodes. Call this before creating the first map.
+/// Repeated calls are harmless.
 void installMapAccessible();
 
 }  // namespace swimscope::gui

@@ -47,7 +47,7 @@ void MapFlights::update(const sim::LabFrame& frame, double wallMs, bool reduceMo
         showPausedFrame(frame);
         return;
     }
-    // The landed make room.
+    // Remove finished flights first to free capacity.
     advanceTo(wallMs);
     m_capacity =
         isContinuous ? computeCapacity(frame, since, wallMs) : kMaxVisible - kReservedForPreferred;
@@ -78,7 +78,8 @@ void MapFlights::addNewMessages(const sim::LabFrame& frame, base::Instant since,
             taken.insert(message.serial);
         }
     }
-    // Pieces of streams, what is in the air after a jump, and what overran the recent ones.
+    // Add what `recent` lacks: TCP segments, messages already in flight after a seek, and messages
+    // that overflowed that list.
     for (const sim::LabMessage& message : frame.messages) {
         if (message.sent > since || (since == frame.now && message.arrival > since)) {
             if (message.serial == 0 || taken.count(message.serial) == 0) {
@@ -95,7 +96,7 @@ void MapFlights::addNewMessages(const sim::LabFrame& frame, base::Instant since,
     }
 }
 
-/// It came to somebody who was not there.
+/// Marks a flight as lost at its destination, where no process received it.
 void MapFlights::markLost(std::uint64_t serial) {
     for (Flight& flight : m_flights) {
         if (flight.message.serial == serial) {

@@ -9,46 +9,49 @@
 
 namespace swimscope::gui {
 
-/// A message as it is shown: where on its way, from 0 at the sender to 1.
+/// A message to draw, with its progress from 0 (at the sender) to 1 (at the receiver).
 struct VisibleFlight {
     sim::LabMessage message;
     double progress = 0;
-    /// It stopped here; from 1 to 0 as its cross fades.
+    /// Opacity of the cross that marks a lost message, fading from 1 to 0. Zero if no cross is
+    /// drawn.
     double crossOpacity = 0;
 };
 
-/// Which messages are on the map just now. While a lab stands still each is exactly where it is in
-/// virtual time. While it runs most are too quick to be seen, so each is drawn for as long as an
-/// eye needs; and of very many some are drawn, those about chosen nodes first.
+/// Selects and animates the messages drawn on the map. While the lab is paused, each message is at
+/// its exact position in virtual time. While it runs, flights too fast to see are stretched to a
+/// minimum duration. If there are too many, messages of the preferred nodes have priority.
 class MapFlights {
 public:
     static constexpr std::size_t kMaxVisible = 300;
     static constexpr std::size_t kReservedForPreferred = 60;
-    /// Milliseconds of real time that a flight takes at least.
+    /// Minimum duration of a flight animation, in wall-clock milliseconds.
     static constexpr double kMinFlightMs = 160;
-    /// So long a chord stands where nothing may move.
+    /// How long a message stays visible with reduced motion, in wall-clock milliseconds.
     static constexpr double kStaticFlightMs = 500;
-    /// A lost message stops at this share of its way, and its cross stays for a while.
+    /// Fraction of its path at which a lost message stops. Its cross then remains for
+    /// kLostLingerMs.
     static constexpr double kLostAt = 0.55;
     static constexpr double kLostLingerMs = 600;
 
-    /// Messages from or to these come first.
+    /// Gives priority to messages sent or received by either host.
     void setPreferredHosts(sim::HostId first, sim::HostId second) { m_preferred = {first, second}; }
-    /// A new frame, at `wall` milliseconds of real time. `still`: nothing moves by itself.
+    /// Processes a frame received at wall-clock time `wallMs`. With `reduceMotion`, messages are
+    /// drawn without animation.
     void update(const sim::LabFrame& frame, double wallMs, bool reduceMotion);
-    /// At `wall`, which never goes back.
+    /// Advances the animation to `wallMs`, which must not decrease.
     void advanceTo(double wallMs);
     void clear();
 
     const std::vector<VisibleFlight>& visible() const { return m_visible; }
-    /// Under way as well, but not drawn.
+    /// Returns the number of messages that are in flight but not drawn.
     std::size_t omittedCount() const { return m_omitted; }
 
 private:
     struct Flight {
         sim::LabMessage message;
         double begin = 0;
-        /// Milliseconds of real time; 0 when virtual time says where it is.
+        /// Animation length in wall-clock milliseconds, or 0 if the position follows virtual time.
         double length = 0;
         bool lost = false;
         double stopsAt = 1;
@@ -56,8 +59,8 @@ private:
 
     bool isPreferred(const sim::LabMessage& message) const;
     void addNewMessages(const sim::LabFrame& frame, base::Instant since, double wallMs);
-    /// How many may fly after this frame. Where each brings more than fit, one frame does not take
-    /// all places: they would all fly, land and be gone at the same time.
+    /// Returns the maximum number of flights after this frame. Under heavy traffic each frame gets
+    /// only part of the capacity, because otherwise all flights would start and end in bursts.
     std::size_t computeCapacity(const sim::LabFrame& frame, base::Instant since,
                                 double wallMs) const;
     void addFlight(const sim::LabMessage& message, double wallMs, bool lost = false);
@@ -68,19 +71,19 @@ private:
 
     std::vector<Flight> m_flights;
     std::vector<VisibleFlight> m_visible;
-    /// When those that are not drawn would have landed.
+    /// Wall-clock arrival times of the messages that are not drawn.
     std::vector<double> m_skipped;
     std::pair<sim::HostId, sim::HostId> m_preferred{sim::kNoHost, sim::kNoHost};
     base::Instant m_now{};
     sim::BranchId m_branch = sim::kNoBranch;
     double m_speed = 1;
     std::size_t m_capacity = kMaxVisible;
-    /// When the last frame came.
+    /// Wall-clock time of the last frame.
     double m_lastFrameMs = 0;
     bool m_running = false;
     bool m_reducedMotion = false;
     std::size_t m_omitted = 0;
-    /// Those that not even the frame had room for.
+    /// Number of in-flight messages that the simulator left out of the frame.
     std::size_t m_omittedFromFrame = 0;
 };
 

@@ -7,11 +7,11 @@ namespace swimscope::gui {
 class LabMap;
 class LabModel;
 
-/// What the keyboard does to a map: walks from node to node, zooms, and has a letter for each thing
-/// that can happen to a node.
+/// Keyboard handler for the map: arrow keys move the selection, other keys zoom, and letter keys
+/// inject faults.
 class MapKeys final : public QObject {
 public:
-    /// Listens to `map` from now on.
+    /// Installs the handler as an event filter on `map`.
     MapKeys(LabMap& map, LabModel& model);
 
 protected:

@@ -13,12 +13,12 @@ namespace swimscope::gui {
 namespace {
 
 constexpr double kMargin = 12;
-/// Above a ring and below it: the disc of a chosen node and two lines of text.
+/// Space above and below a ring, enough for the selection disc and two lines of text.
 constexpr int kRingMargin = 64;
 constexpr double kTimerMargin = 13;
 constexpr int kDefaultZoneSize = 100;
 constexpr std::size_t kMaxZones = 64;
-/// A honeycomb's rows are this much closer than its columns.
+/// Ratio of row spacing to column spacing in a hexagonal grid.
 constexpr double kRowStep = 0.866;
 constexpr double kMaxPitch = 44;
 
@@ -51,8 +51,8 @@ std::vector<MapZone> groupByHundreds(const std::vector<QString>& names) {
     return zones;
 }
 
-/// How zones of at most `largest` nodes stand in a room: columns of zones, columns of nodes in
-/// each.
+/// Arrangement of zones: the number of zones per row, and the columns and rows of nodes within each
+/// zone.
 struct ZoneGrid {
     int across = 1;
     int columns = 1;
@@ -72,7 +72,7 @@ ZoneGrid chooseZoneGrid(int zones, int largest, const QSizeF& area, double title
         const int columns = std::clamp(
             static_cast<int>(std::ceil(std::sqrt(largest * w / h * kRowStep))), 1, largest);
         const int rows = (largest + columns - 1) / columns;
-        // One more of each is the ground between two zones.
+        // The extra column and row provide the gap between zones.
         const double pitch = std::min(w / (columns + 1.5), h / ((rows + 1) * kRowStep));
         if (pitch > best.pitch) {
             best = {across, columns, rows, pitch};
@@ -138,19 +138,19 @@ void MapLayout::arrangeRing(int count, const QSizeF& area, double labelWidth) {
     m_ringRadius = std::max(40.0, std::min(widest, area.height() / 2 - scaled(kRingMargin)));
     const double preferredRadius = ringNodeRadius(count) * scaled(100) / 100.0;
     const double spacing = 2 * M_PI * m_ringRadius / std::max(count, 1);
-    // Where there is no room side by side, neighbours step inwards in turn.
+    // If the nodes do not fit side by side, stagger them across up to three concentric lanes.
     const int lanes =
         labeled
             ? 1
             : std::clamp(static_cast<int>(std::ceil((2 * preferredRadius + 1) / spacing)), 1, 3);
-    // Timers go round the nodes that have names.
+    // Labeled nodes also have a timer arc, which needs extra space.
     const double between = labeled && lanes == 1 ? kTimerMargin : 1;
     m_radius = std::clamp((spacing * lanes - between) / 2, labeled ? 5.0 : 2.0, preferredRadius);
     m_pitch = std::max(2 * m_radius + 1, spacing * lanes);
     m_nodeCellSize = m_pitch;
     for (int node = 0; node < count; ++node) {
         const double angle = 2 * M_PI * node / count - M_PI / 2;
-        // The last one would stand in the lane of the first, beside it: it steps in further.
+        // The last node would share a lane with the adjacent first node, so move it further inward.
         const bool meetsFirst = lanes > 1 && node > 0 && node == count - 1 && node % lanes == 0;
         const int lane = meetsFirst ? lanes : node % lanes;
         const double distance = m_ringRadius - lane * (2 * m_radius + 2);

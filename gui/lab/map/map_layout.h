@@ -11,30 +11,30 @@ namespace swimscope::gui {
 
 enum class MapShape { Ring, Zones, Matrix };
 
-/// Nodes that are drawn together, by their places in the frame.
+/// A group of nodes drawn together, identified by their indexes in the frame.
 struct MapZone {
     QString title;
     std::vector<int> nodes;
 };
 
-/// Where every node of a map stands, and which one is where. Plain geometry in pixels at a zoom of
-/// 1; knows nodes by number from 0 only. Nodes are found through a uniform grid, so asking costs
-/// the same for ten as for ten thousand.
+/// Computes node positions on the map and performs hit testing. Coordinates are pixels at zoom 1,
+/// and nodes are zero-based indexes. A uniform grid keeps lookup cost independent of the node
+/// count.
 class MapLayout {
 public:
     static constexpr int kMaxRingNodes = 400;
     static constexpr int kMaxZoneNodes = 5000;
-    /// Up to here every node of a ring has a label.
+    /// Largest ring in which every node gets a label.
     static constexpr int kMaxLabeledNodes = 60;
 
     enum class Direction { Left, Right, Up, Down };
 
-    /// What suits so many nodes best.
+    /// Returns the best shape for `count` nodes.
     static MapShape defaultShape(int count);
-    /// Whether so many can be told apart in that shape.
+    /// Returns true if `shape` can show `count` nodes distinguishably.
     static bool fits(MapShape shape, int count);
-    /// By the part of a name before its number when that makes groups ("web-07", "db-3"), else
-    /// hundreds.
+    /// Groups nodes by the name prefix before the number ("web-07", "db-3"). If that gives no
+    /// useful groups, uses blocks of 100.
     static std::vector<MapZone> groupIntoZones(const std::vector<QString>& names);
 
     void arrangeRing(int count, const QSizeF& area, double labelWidth);
@@ -45,30 +45,30 @@ public:
     int count() const { return static_cast<int>(m_positions.size()); }
     bool empty() const { return m_positions.empty(); }
     const QPointF& at(int node) const { return m_positions[static_cast<std::size_t>(node)]; }
-    /// Of a node's mark.
+    /// Returns the radius of a node's symbol.
     double radius() const { return m_radius; }
-    /// Between neighbours.
+    /// Returns the distance between adjacent nodes.
     double pitch() const { return m_pitch; }
-    /// A square of this side around a node of a grid is its own.
+    /// Returns the side length of the square reserved for each node in a grid layout.
     double cell() const { return m_nodeCellSize; }
-    /// What fit shows: every node with its label.
+    /// Returns the rectangle that contains all nodes and their labels.
     const QRectF& bounds() const { return m_bounds; }
-    /// Of a ring.
+    /// Returns the center of the ring.
     const QPointF& center() const { return m_center; }
     double ringRadius() const { return m_ringRadius; }
-    /// The titles of zones and where they begin (left, baseline).
+    /// A zone title and its position (left edge, baseline).
     struct Title {
         QString text;
         QPointF at;
     };
     const std::vector<Title>& titles() const { return m_titles; }
 
-    /// The nearest node at most `slack` beyond a mark's edge; -1 for none.
+    /// Returns the nearest node whose symbol is within `slack` of the position, or -1.
     int nodeAt(const QPointF& pos, double slack = 2) const;
     std::vector<int> nodesInside(const QRectF& box) const;
     std::vector<int> nodesInside(const QPolygonF& lasso) const;
-    /// Whom an arrow key leads to; the node itself where there is nobody that way. Round the ring
-    /// Right and Down go clockwise.
+    /// Returns the node that an arrow key moves to, or `node` itself if there is none in that
+    /// direction. In a ring, Right and Down move clockwise.
     int neighbor(int node, Direction direction) const;
 
 private:
@@ -87,8 +87,8 @@ private:
     QPointF m_center;
     double m_ringRadius = 0;
     std::vector<Title> m_titles;
-    /// Around all nodes; cells of m_cell a side, row by row: where each one's nodes begin in
-    /// m_sorted.
+    /// Spatial index. m_extent bounds all nodes and is divided into square cells. m_cellStarts
+    /// holds each cell's first index into m_sorted, in row-major order.
     QRectF m_extent;
     double m_gridCellSize = 1;
     int m_columns = 1;

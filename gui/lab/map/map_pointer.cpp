@@ -22,7 +22,7 @@ namespace swimscope::gui {
 
 namespace {
 
-/// A hand trembles by so much without meaning a drag.
+/// Mouse movement up to this many pixels counts as a click, not a drag.
 constexpr double kDragThreshold = 4;
 constexpr double kLassoStep = 3;
 
@@ -98,7 +98,7 @@ void MapPointer::paint(QPainter& painter) const {
     }
 }
 
-/// Space with a drag pans; alone it starts and stops.
+/// Dragging with Space held pans the map. Pressing Space alone pauses or resumes the run.
 bool MapPointer::handleSpaceKey(bool isDown, bool isRepeat) {
     if (isRepeat) {
         return true;
@@ -133,7 +133,7 @@ void MapPointer::beginDrag(const QPointF& pixel, Qt::KeyboardModifiers modifiers
     const bool add = (modifiers & Qt::ControlModifier) != 0;
     const int node = m_map.nodeAt(pixel);
     if (node >= 0) {
-        // What is said of a message gives way to what is said of a node.
+        // Close the message details so that the side panel shows the node.
         if (m_model.frame().inspection != nullptr) {
             m_model.request(sim::InspectPacket{0});
         }
@@ -246,7 +246,7 @@ void MapPointer::updateHover(const QPointF& pixel) {
     m_map.setHoveredNode(node);
 }
 
-/// What a message carries is known a moment after it was asked for.
+/// Refreshes the pending message tooltip once a frame delivers the message's content.
 void MapPointer::onFrame() {
     const auto& inspection = m_model.frame().inspection;
     if (m_tipSerial != 0 && inspection && inspection->serial == m_tipSerial) {
@@ -263,7 +263,8 @@ void MapPointer::showToolTip(const QPoint& pos, const QPoint& global) {
         QToolTip::showText(global, TextFormat::toolTip(m_map.nodeDescription(node)), &m_map);
         return;
     }
-    // What it carries is known a moment later, when the engine has opened it.
+    // The simulator decodes the message asynchronously. onFrame() updates the tooltip when the
+    // content arrives.
     const auto& inspection = m_model.frame().inspection;
     const std::uint64_t serial = flight->message.serial;
     if (serial != 0 && (inspection == nullptr || inspection->serial != serial)) {
@@ -286,7 +287,7 @@ void MapPointer::openMenu(const QContextMenuEvent& event) {
     if (flight != nullptr) {
         openMessageMenu(flight->message.serial, event.globalPos());
     } else {
-        // On the ground what is said of links is meant for all of them.
+        // A right-click on the background clears the selection, so link faults apply to all links.
         if (node < 0 && event.reason() == QContextMenuEvent::Mouse) {
             m_model.select({});
         }

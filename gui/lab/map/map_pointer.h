@@ -15,15 +15,15 @@ namespace swimscope::gui {
 class LabMap;
 class LabModel;
 
-/// What a hand does to a map: chooses nodes and messages, draws a box or a partition, pans with the
-/// middle button or the space bar, zooms, asks what something is, and opens menus.
+/// Mouse handler for the map: selects nodes and messages, draws selection boxes and partition
+/// lassos, pans (middle button or Space), zooms, and shows tooltips and context menus.
 class MapPointer final : public QObject {
     Q_OBJECT
 
 public:
-    /// Listens to `map` from now on.
+    /// Installs the handler as an event filter on `map`.
     MapPointer(LabMap& map, LabModel& model);
-    /// The box or the lasso that is being drawn.
+    /// Paints the selection box or lasso of the current drag.
     void paint(QPainter& painter) const;
 
 protected:
@@ -55,7 +55,8 @@ private:
     QPolygonF m_lasso;
     bool m_spaceHeld = false;
     bool m_spacePanned = false;
-    /// The message whose content is waited for, and where it is told.
+    /// Serial number of the message whose tooltip is waiting for its content (0 for none), and the
+    /// tooltip's position.
     std::uint64_t m_tipSerial = 0;
     QPoint m_tipAt;
 };

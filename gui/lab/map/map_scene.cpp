@@ -8,7 +8,7 @@ namespace {
 
 constexpr double kMaxRingNodeRadius = 18;
 constexpr double kMaxGridNodeRadius = 14;
-/// A name fits below a node of a grid.
+/// Minimum node spacing at which a name fits below a node in a grid.
 constexpr double kMinLabeledPitch = 68;
 
 NodeStyle::Shape shapeForActualState(sim::HostStatus actual) {
@@ -28,7 +28,8 @@ NodeStyle::Shape shapeForActualState(sim::HostStatus actual) {
     return NodeStyle::Shape::Alive;
 }
 
-/// Only on who is held for alive: a doubt is mark enough.
+/// Returns the overlay for a node's actual state. Only nodes shown as alive get one, since other
+/// shapes already indicate a problem.
 NodeStyle::Mark markForActualState(sim::HostStatus actual, NodeStyle::Shape shape) {
     if (shape != NodeStyle::Shape::Alive) {
         return NodeStyle::Mark::None;
@@ -42,7 +43,7 @@ NodeStyle::Mark markForActualState(sim::HostStatus actual, NodeStyle::Shape shap
             return NodeStyle::Mark::Slow;
         case sim::HostStatus::Killed:
         case sim::HostStatus::Left:
-            // The news has not come yet.
+            // The node is gone, but it is still reported as alive.
             return NodeStyle::Mark::Gone;
         case sim::HostStatus::NotStarted:
         case sim::HostStatus::Running:

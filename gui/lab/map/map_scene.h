@@ -12,11 +12,12 @@
 
 namespace swimscope::gui {
 
-/// How a node looks, in few enough bits to be compared and to name a stamp.
+/// Appearance of a node on the map, compact enough to compare cheaply and to serve as a sprite
+/// cache key.
 class NodeStyle {
 public:
     using Shape = MemberState;
-    /// What is truly the matter with it, drawn into the shape.
+    /// Overlay drawn inside the shape to show the node's actual fault.
     enum class Mark : std::uint8_t { None, Paused, CutOff, Slow, Gone };
     enum class Pip : std::uint8_t { None, Suspect, Dead };
 
@@ -25,19 +26,20 @@ public:
     Pip pip = Pip::None;
     bool selected = false;
     bool isExternal = false;
-    /// Said beside it, also where nothing is drawn of it.
+    /// Included because the label shows the actual state even when no mark is drawn.
     sim::HostStatus actualState = sim::HostStatus::Running;
 
     bool operator==(const NodeStyle&) const = default;
     std::uint16_t key() const;
-    /// Worth a label among many.
+    /// Returns true for an alive, unmarked and unselected node, whose label is dropped first on a
+    /// crowded map.
     bool isUnremarkable() const { return shape == Shape::Alive && mark == Mark::None && !selected; }
 };
 
-/// Which nodes hold the selected one for suspect or dead.
+/// Tracks which nodes report the selected node as suspect or dead.
 class SuspicionTally {
 public:
-    /// Looks again only when the beliefs or the subject are others.
+    /// Recounts if the reported states or the subject have changed.
     void update(const sim::LabFrame& frame, sim::HostId subject);
     NodeStyle::Pip pipAt(std::size_t node) const {
         return node < m_pips.size() ? m_pips[node] : NodeStyle::Pip::None;
@@ -53,7 +55,7 @@ private:
     int m_deadCount = 0;
 };
 
-/// What all painters of a map share. Nodes are numbered from 0, as in the frame.
+/// State shared by all map painting functions. Node indexes are zero-based, as in the frame.
 struct MapScene {
     explicit MapScene(const LabModel& lab) : model(lab) {}
 
@@ -62,40 +64,41 @@ struct MapScene {
     MapTransform view;
     QSize size;
     double devicePixelRatio = 1;
-    /// By the truth instead of the viewpoint's belief.
+    /// True to show actual node states instead of those reported by the viewpoint node.
     bool showActualState = false;
     bool focused = false;
     int hovered = -1;
     SuspicionTally tally;
 
     bool isRing() const { return layout.shape() == MapShape::Ring; }
-    /// A frame with fewer nodes may have come before the layout has heard of it.
+    /// Returns the number of drawable nodes. A frame with fewer nodes may arrive before the layout
+    /// is updated.
     int count() const {
         return std::min(layout.count(), static_cast<int>(model.frame().nodes.size()));
     }
     QPointF at(int node) const { return view.toView(layout.at(node)); }
-    /// Of a node's shape on the screen.
+    /// Returns the on-screen radius of a node's symbol.
     double radius() const;
-    /// Between neighbours on the screen.
+    /// Returns the on-screen distance between adjacent nodes.
     double pitch() const { return layout.pitch() * view.scale(); }
-    /// What a node of a grid has for itself on the screen.
+    /// Returns the on-screen size of a node's cell in a grid layout.
     double cell() const { return layout.cell() * view.scale(); }
-    /// Every node has its name beside it.
+    /// Returns true if there is enough space to label every node.
     bool showsAllLabels() const;
     const sim::LabNode& node(int index) const {
         return model.frame().nodes[static_cast<std::size_t>(index)];
     }
-    /// -1 for who is not there.
+    /// Returns the host's node index, or -1 if it is not on the map.
     int indexOf(sim::HostId host) const;
     sim::HostId hostAt(int index) const { return static_cast<sim::HostId>(index + 1); }
     NodeStyle nodeStyle(int index) const;
-    /// What is being followed while it spreads; null for nothing.
+    /// Returns the tracked gossip message while it is still spreading, or null.
     const sim::LabDissemination* trackedGossip() const;
-    /// The looks of all nodes; selected ones are those of the model.
+    /// Returns the styles of all nodes, with the model's selection applied.
     std::vector<NodeStyle> nodeStyles() const;
 };
 
-/// The suspicion that the map shows of a node, null when there is none to show.
+/// Returns the unexpired suspicion to display for a node, or null if there is none.
 const sim::LabSuspicion* visibleSuspicion(const MapScene& scene, int index);
 
 }  // namespace swimscope::gui

@@ -134,7 +134,8 @@ int MapLayout::neighbor(int node, Direction dir) const {
     const QPointF from = at(node);
     int best = node;
     double minimum = std::numeric_limits<double>::max();
-    // The nearest that lies more that way than aside; gaps between zones are a few cells wide.
+    // Pick the nearest node within 45 degrees of the direction. The search radius spans the gaps
+    // between zones, which are a few cells wide.
     const double reach = 12 * m_pitch;
     forEachNear(QRectF(from - QPointF(reach, reach), QSizeF(2 * reach, 2 * reach)), [&](int other) {
         const QPointF step = at(other) - from;

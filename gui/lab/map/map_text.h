@@ -7,35 +7,39 @@
 
 namespace swimscope::gui {
 
-/// What a map says in words.
+/// Formats the text shown on the map and in its tooltips.
 class MapText {
     Q_DECLARE_TR_FUNCTIONS(MapText)
 
 public:
-    /// "cut off"; how things stand with a node, whatever anybody believes.
+    /// Returns the name of a node's actual state, for example "cut off".
     static QString actualState(sim::HostStatus state);
-    /// "6.4 s", of virtual time.
+    /// Formats a virtual-time duration, for example "6.4 s".
     static QString seconds(base::Duration duration);
-    /// "dead in 30.7 s"; empty when nobody suspects it.
+    /// Returns the suspicion countdown ("dead in 30.7 s"), or an empty string if the node is not
+    /// suspected.
     static QString countdown(const MapScene& scene, int index);
-    /// Under a node's name: "killed at 6.4 s", "viewpoint"; empty for what runs as it should.
+    /// Returns the note under a node's name, such as "killed at 6.4 s" or "viewpoint". Empty for a
+    /// node that is running normally.
     static QString note(const MapScene& scene, int index);
-    /// "writes with key 2, reads 1 and 2"; empty while the cluster has no second key to tell from
-    /// the first, and for what does not run.
+    /// Describes a node's keyring ("writes with key 2, reads 1 and 2"). Empty if the cluster has
+    /// only its initial key or the node is not running.
     static QString keys(const sim::LabFrame& frame, const sim::LabNode& node);
-    /// "n-07, suspect, truly cut off, dead in 30.7 s".
+    /// Returns a one-line description of a node, for example "n-07, suspect, truly cut off, dead in
+    /// 30.7 s".
     static QString describeNode(const MapScene& scene, int index);
-    /// Lines of a tool tip about a message, with its content when it has been opened.
+    /// Returns the tooltip for a message, including its content if the simulator has decoded it.
     static QString describeMessage(const MapScene& scene, const sim::LabMessage& message);
-    /// "heard the doubt", and how many of how many: of a doubt, and of the news that is followed.
+    /// A legend line with a label and an "N of M" count of the nodes that have received a
+    /// suspicion, a death or the tracked gossip.
     struct CountLine {
         QString label;
         QString count;
-        /// Nothing: it is about news.
+        /// The state being counted, or empty if the line is about the tracked gossip.
         std::optional<swim::State> state;
     };
     static QList<CountLine> countLines(const MapScene& scene);
-    /// What a screen reader says of the whole map.
+    /// Returns a summary of the whole map for screen readers.
     static QString summary(const MapScene& scene);
 };
 

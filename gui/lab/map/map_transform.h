@@ -6,7 +6,7 @@
 
 namespace swimscope::gui {
 
-/// From the layout's pixels to those of the widget.
+/// Zoom and pan transform from layout coordinates to widget coordinates.
 class MapTransform {
 public:
     static constexpr double kMinScale = 0.5;
@@ -17,10 +17,10 @@ public:
     QPointF toView(const QPointF& pos) const { return pos * m_scale + m_offset; }
     QPointF toLayout(const QPointF& pixel) const { return (pixel - m_offset) / m_scale; }
     QRectF toLayout(const QRectF& pixels) const;
-    /// What is under the pixel stays there.
+    /// Zooms by `factor`, keeping the point under `pixel` fixed.
     void zoomAt(const QPointF& pixel, double factor);
     void pan(const QPointF& by) { m_offset += by; }
-    /// All of `bounds` in the middle of the room; never larger than a zoom of 1.
+    /// Scales and centers `bounds` to fit in `area`, never zooming in beyond 1.
     void fit(const QRectF& bounds, const QSizeF& area);
     bool operator==(const MapTransform&) const = default;
 

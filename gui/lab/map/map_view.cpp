@@ -21,7 +21,7 @@ namespace {
 
 constexpr int kToolRow = 40;
 constexpr int kShapes = 3;
-/// A bare view that is lower gives the legend's height to the map.
+/// In presentation mode, the legend is hidden below this view height to give the map more space.
 constexpr int kMinHeightForLegend = 300;
 constexpr double kButtonZoom = 1.25;
 constexpr int kZoomMargin = 10;

@@ -15,14 +15,15 @@ class LabMap;
 class LabModel;
 class MessageLegend;
 
-/// The map with its tools: shape, truth, what the shapes mean, partition, zoom.
+/// The lab map with its controls: layout shape, actual-state toggle, message legend, partition tool
+/// and zoom buttons.
 class MapView final : public QWidget {
     Q_OBJECT
 
 public:
     explicit MapView(LabModel& model, QWidget* parent = nullptr);
     LabMap& map() { return *m_map; }
-    /// Only the map and its legend, and without that where the height is wanted.
+    /// Hides the toolbar controls. If the view is short, also hides the legend.
     void setPresentationMode(bool enabled);
 
 Q_SIGNALS:
@@ -49,7 +50,7 @@ private:
     QCheckBox* m_actualStateBox;
     QToolButton* m_partition;
     MessageLegend* m_legend;
-    /// At the map's upper right corner.
+    /// Zoom buttons, overlaid on the map's upper right corner.
     QWidget* m_zoom;
     QToolButton* m_zoomOut;
     QToolButton* m_zoomIn;

@@ -17,7 +17,7 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Sealed ones are seen in encrypted clusters only, and need no place here.
+/// The legend omits opaque messages, which appear only in encrypted clusters.
 constexpr int kEntryCount = static_cast<int>(MessageStyle::Opaque);
 constexpr int kGlyphWidth = 20;
 constexpr int kLegendGap = 10;

@@ -6,8 +6,8 @@
 
 namespace swimscope::gui {
 
-/// What the shapes that fly over a map mean; where the words have no room, the shapes alone, each
-/// with its word as a tool tip.
+/// Legend of the message glyphs on the map. If the labels do not fit, it shows only the glyphs,
+/// with the labels as tooltips.
 class MessageLegend final : public QWidget {
     Q_OBJECT
 

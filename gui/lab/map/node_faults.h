@@ -7,8 +7,8 @@
 
 namespace swimscope::gui {
 
-/// What keys of the map do to the selected nodes. What cannot be done to any of them is refused
-/// with its reason.
+/// Applies the map's keyboard fault commands to the selected nodes. If a command applies to none of
+/// them, the model reports the reason.
 class NodeFaults {
     Q_DECLARE_TR_FUNCTIONS(NodeFaults)
 
@@ -19,9 +19,10 @@ public:
     void pauseOrResume();
     void restart() { applyProcessFault(ProcessFault::Restart); }
     void leave() { applyProcessFault(ProcessFault::Leave); }
-    /// Of the whole cluster.
+    /// Heals the whole cluster, regardless of the selection.
     void heal();
-    /// Says so when it is everybody's view, or the viewpoint itself is meant.
+    /// Cuts the links between the viewpoint node and the selected nodes. Reports an error if there
+    /// is no viewpoint or no other node is selected.
     void cutFromViewpoint();
 
 private:

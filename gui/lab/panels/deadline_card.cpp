@@ -15,7 +15,7 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Beyond it another node that agrees hardly changes anything.
+/// Further confirmations barely change the deadline.
 constexpr std::uint32_t kMaxBars = 4;
 constexpr int kBarThickness = 8;
 

@@ -11,8 +11,8 @@ class QLabel;
 
 namespace swimscope::gui {
 
-/// How soon a suspicion ends in death as things stand, and how much sooner with every further node
-/// that agrees, as bars. Hidden without a suspicion.
+/// Shows the time until a suspect node is declared dead, with bars showing how each further
+/// confirmation would shorten it. Hidden if there is no suspicion.
 class DeadlineCard final : public QFrame {
     Q_OBJECT
 

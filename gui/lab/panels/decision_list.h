@@ -16,9 +16,8 @@ class RefreshThrottle;
 class LabModel;
 class RuleGlyph;
 
-/// Why the viewpoint did what it did last, about the selected node or about anybody: the newest
-/// step as a headline, those before it below, newest first. Stands still while the pointer is over
-/// it.
+/// Lists the viewpoint node's recent protocol decisions, filtered to the selected node if there is
+/// one. The newest is shown as a headline. Updates pause while the mouse is over the list.
 class DecisionList final : public QWidget {
     Q_OBJECT
 
@@ -26,7 +25,7 @@ public:
     static constexpr int kRows = 12;
 
     explicit DecisionList(LabModel& model, QWidget* parent = nullptr);
-    /// What is shown, a line each, for the clipboard.
+    /// Returns the displayed entries, one per line, for the clipboard.
     QString text() const;
 
 protected:
@@ -44,7 +43,7 @@ private:
     QWidget* makeHeader();
     QWidget* makeStepList();
     Row makeRow(int row);
-    /// Newest first, at most one more than there are rows.
+    /// Returns up to kRows + 1 matching decisions, newest first. The extra one is the headline.
     std::vector<const sim::LabDecision*> recentSteps() const;
     bool matchesSelection(const sim::LabDecision& step) const;
     void refresh();

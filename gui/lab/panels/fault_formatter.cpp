@@ -17,7 +17,7 @@ QString formatPercent(double value) {
     return QLocale().toString(value * 100, 'g', 3);
 }
 
-/// "12 | 8", the largest side first.
+/// Formats the sizes of the partition groups, largest first, for example "12 | 8".
 QString formatGroupSizes(const std::vector<std::uint32_t>& sides) {
     std::map<std::uint32_t, int> counts;
     for (const std::uint32_t side : sides) {
@@ -40,7 +40,7 @@ sim::Link initialLink(const LabModel& model) {
     return script == nullptr ? sim::Link{} : script->cluster.link;
 }
 
-/// Says one fault.
+/// Visitor that returns the description of a single fault.
 class FaultTextVisitor {
     Q_DECLARE_TR_FUNCTIONS(FaultFormatter)
 
@@ -157,7 +157,7 @@ public:
 private:
     static constexpr int kMaxPreviewLength = 40;
 
-    /// A node of the future has no name yet.
+    /// Returns the node's name, or its number if the node has not been added yet.
     QString name(sim::HostId host) const {
         const QString name = m_model.nodeName(host);
         return name.isEmpty() ? tr("node %1").arg(host) : name;
@@ -296,7 +296,7 @@ QString FaultFormatter::activeFaultsFor(const LabModel& model, sim::HostId host)
         parts << formatLinkChanges(*hostLink, defaultLink);
     }
     for (const auto& [pair, link] : links.pairLinks) {
-        // Both directions are set together.
+        // Both directions of a link are always set together, so list only the outgoing one.
         if (pair.first == host) {
             parts << tr("to %1: %2")
                          .arg(model.nodeName(pair.second),

@@ -10,23 +10,24 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// What was done to a lab and what is in force there, in words.
+/// Formats lab actions and active network faults as translated text.
 class FaultFormatter {
     Q_DECLARE_TR_FUNCTIONS(FaultFormatter)
 
 public:
-    /// "n-0003 is killed"; without a full stop.
+    /// Describes a fault without a final period, for example "n-0003 is killed".
     static QString formatFault(const LabModel& model, const sim::Fault& fault);
     static QString formatAction(const LabModel& model, const sim::LabAction& action);
-    /// What a person or the script did at the instant, "; " between several; empty for nothing.
+    /// Describes the user and script actions at time `at`, separated by "; ". Returns an empty
+    /// string if there are none.
     static QString formatActionsAt(const LabModel& model, base::Instant at);
-    /// "20 % loss, latency 50 ms": in what a link is otherwise than it was.
+    /// Describes how `link` differs from `before`, for example "20 % loss, latency 50 ms".
     static QString formatLinkChanges(const sim::Link& link, const sim::Link& before);
 
-    /// Everything in force that is not about single nodes, a line each: a partition, what all links
-    /// are, how many are cut.
+    /// Returns one line per cluster-wide fault: the partition, changed default link settings, and
+    /// the numbers of cut and modified links.
     static QStringList activeFaults(const LabModel& model);
-    /// What is in force on the links of one node; empty for nothing.
+    /// Describes the faults on one node's links. Returns an empty string if there are none.
     static QString activeFaultsFor(const LabModel& model, sim::HostId host);
 
 private:

@@ -17,7 +17,7 @@ namespace {
 
 using std::chrono::milliseconds;
 
-/// Names and percentages are a peer's words and ours; none of them is a mnemonic.
+/// Escapes ampersands so that QMenu does not treat characters in node names as mnemonics.
 QString escapeMnemonics(QString text) {
     return text.replace(QLatin1Char('&'), QLatin1String("&&"));
 }
@@ -28,7 +28,7 @@ FaultMenu::FaultMenu(QMenu& menu, LabModel& model) : m_menu(menu), m_model(model
 
 void FaultMenu::populate() {
     m_menu.clear();
-    // Submenus outlive clear().
+    // QMenu::clear() does not delete submenus.
     qDeleteAll(m_menu.findChildren<QMenu*>(QString(), Qt::FindDirectChildrenOnly));
     m_menu.setToolTipsVisible(true);
     addTitle();
@@ -70,7 +70,7 @@ QAction* FaultMenu::addFaultAction(QMenu& menu, const QString& name, const QStri
                                : faults.empty()   ? disabledReason
                                                   : QString());
     if (action->isEnabled()) {
-        // A menu that is wider than the screen cuts its texts.
+        // Repeat the text as a tooltip, because a menu wider than the screen truncates it.
         action->setToolTip(text);
     }
     LabModel& model = m_model;
@@ -154,7 +154,7 @@ void FaultMenu::addSlowMenu() {
                     tr("At full speed again"));
 }
 
-/// What fails of a process while the rest goes on.
+/// Adds faults that break part of a process while the rest keeps running.
 void FaultMenu::addPartialFailureMenu() {
     using Part = sim::Disable::Part;
     QMenu& menu = submenu("faultParts", tr("Fail in part"));

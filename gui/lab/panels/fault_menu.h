@@ -20,9 +20,9 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// Fills a menu with everything that can be done to the selected nodes as they are now, each as one
-/// intervention a node. What cannot be done is off, with the reason as its tool tip. Without a
-/// selection what is said of links is meant for all of them.
+/// Fills a menu with the faults that can be injected into the selected nodes, as one lab action per
+/// node. Unavailable items are disabled and show the reason as a tooltip. With no selection, link
+/// faults apply to all links.
 class FaultMenu {
     Q_DECLARE_TR_FUNCTIONS(FaultMenu)
 
@@ -37,7 +37,8 @@ private:
     QMenu& submenu(const char* name, const QString& text, const QString& iconName = {});
     QAction* addFaultAction(QMenu& menu, const QString& name, const QString& text, Faults faults,
                             QString disabledReason);
-    /// For those of the selected to whom `like` can be done.
+    /// Adds an item that applies `make` to each selected node for which the process fault `like` is
+    /// allowed.
     QAction* addForEachNode(QMenu& menu, ProcessFault::Kind like, const QString& name,
                             const QString& text, const std::function<Faults(sim::HostId)>& make);
     QAction* addProcessFault(QMenu& menu, ProcessFault::Kind kind, const QString& name,
@@ -56,10 +57,10 @@ private:
                            double sim::Link::*field,
                            const std::function<sim::Fault(sim::LinkSelector, double)>& make);
     Faults makeLinkFaults(const MakeFault& make) const;
-    /// Of the links that are meant; nothing when they differ.
+    /// Returns the settings of the affected links, or nullopt if several nodes are selected.
     std::optional<sim::Link> currentLink() const;
     static void setChecked(QAction& action, bool on);
-    /// One fault for each selected node beside the viewpoint.
+    /// Returns one fault between the viewpoint node and each other selected node.
     Faults makeViewpointFaults(
         const std::function<sim::Fault(sim::HostId, sim::HostId)>& make) const;
     QString viewpointError() const;
@@ -70,7 +71,7 @@ private:
 };
 
 void fillFaultMenu(QMenu& menu, LabModel& model);
-/// The same as a menu of its own.
+/// Opens the fault menu as a popup at the given screen position.
 void openFaultMenu(QWidget& parent, LabModel& model, const QPoint& global);
 
 }  // namespace swimscope::gui

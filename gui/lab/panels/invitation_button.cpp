@@ -31,7 +31,8 @@ void InvitationButton::showWindow() {
     m_window->activateWindow();
 }
 
-/// Who opened a lab to a network did it for others, and is shown what to tell them.
+/// Opens the join instructions automatically when the lab is opened to the network, since the user
+/// will want to share them.
 void InvitationButton::onFrame() {
     const auto& invitation = m_model.frame().joinInfo;
     setVisible(invitation != nullptr && !m_model.hasEnded());
@@ -48,7 +49,7 @@ void InvitationButton::retranslate() {
     const int externalCount = m_model.externalNodeCount();
     const QString fullText =
         externalCount == 0 ? tr("Invite") : tr("%n guest(s)", nullptr, externalCount);
-    // The names of the lab's views come first where there is little room.
+    // In a narrow window, drop the label to leave space for the view tabs.
     const bool isWide = window()->width() >= scaled(kMinWidthForLabel);
     const QString visibleText = isWide               ? fullText
                                 : externalCount == 0 ? QString()

@@ -10,8 +10,8 @@ namespace swimscope::gui {
 class InvitationWindow;
 class LabModel;
 
-/// Counts the guests of a live lab, and opens the window that says how others join. Hidden while
-/// nobody can.
+/// Button that shows the number of external nodes in a live lab and opens the join instructions.
+/// Hidden if the lab cannot be joined.
 class InvitationButton final : public QToolButton {
     Q_OBJECT
 

@@ -97,7 +97,7 @@ void InvitationWindow::onFrame() {
                                       : QString());
 }
 
-/// Languages are called the same everywhere.
+/// Creates one copy button per sample program. Programming language names are not translated.
 void InvitationWindow::updateProgramButtons() {
     qDeleteAll(m_programs->findChildren<QPushButton*>());
     m_copied->hide();

@@ -13,8 +13,8 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// How others join a live lab, in letters that are read from the back of a room: the address, the
-/// label, how many are there, and programs to copy. Stands beside the window.
+/// Non-modal window with instructions for joining a live lab, in type large enough for a projector.
+/// Shows the address, the label, the number of external nodes and sample programs to copy.
 class InvitationWindow final : public QDialog {
     Q_OBJECT
 

@@ -13,8 +13,8 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// The message that is being looked at: from whom to whom, when it arrives, what it holds, and what
-/// can still be done about it. Hidden while none is; selecting a node closes it.
+/// Shows the inspected message: its sender, receiver, arrival time and content, with buttons to
+/// drop or delay it. Hidden if no message is being inspected. Selecting a node closes it.
 class MessagePanel final : public QFrame {
     Q_OBJECT
 
@@ -22,7 +22,8 @@ public:
     explicit MessagePanel(LabModel& model, QWidget* parent = nullptr);
 
 Q_SIGNALS:
-    /// It wants the room that others take otherwise, or gives it back.
+    /// Emitted when the panel opens or closes, so that the page can hide or restore the other side
+    /// panels.
     void opened(bool open);
 
 private:

@@ -42,7 +42,7 @@ const char* toneForState(MemberState state) {
     return "secondary";
 }
 
-/// Between its names a person chooses one; of several nodes the last one counts.
+/// Returns true if the node's process is not running.
 bool isDown(const sim::LabNode& node) {
     return node.truth == sim::HostStatus::Killed || node.truth == sim::HostStatus::Left ||
            node.truth == sim::HostStatus::NotStarted;
@@ -225,7 +225,7 @@ void NodePanel::showButtons(const sim::LabNode* node) {
     }
     const ButtonSpec first = primaryAction(*node);
     const ButtonSpec second = secondaryAction(*node);
-    // A button that is made anew under the pointer would lose its press.
+    // Skip unchanged buttons, because reconfiguring a button during a click would lose the click.
     const QString signature = first.text + first.tip + second.text + second.tip;
     if (signature == m_buttonSignature) {
         return;
@@ -254,7 +254,7 @@ void NodePanel::showHealth(const sim::LabNode* node) {
     }
     const QString name = m_model.nodeName(node->id);
     const QString health = QString::number(node->health);
-    // Nobody has incarnation 0: the viewpoint has no row of it.
+    // Incarnation 0 is never used, so it means that the viewpoint node does not list this node.
     QString text = node->incarnation == 0
                        ? tr("%1 runs with the health score %2, and the viewpoint does not list it.")
                              .arg(name, health)

@@ -18,9 +18,9 @@ class GlyphLabel;
 class LabModel;
 class DecisionList;
 
-/// The selected node: what the viewpoint believes of it and how things really are, the faults that
-/// suit it best, why it came to that, and what happens next. Without a selection: the viewpoint. It
-/// is one class because its parts tell of one node at one moment.
+/// Details of the selected node, or of the viewpoint node if none is selected: reported and actual
+/// state, fault buttons, recent protocol decisions and the suspicion deadline. Kept as one class
+/// because all parts describe one node in one frame.
 class NodePanel final : public QWidget {
     Q_OBJECT
 
@@ -28,7 +28,7 @@ public:
     explicit NodePanel(LabModel& model, QWidget* parent = nullptr);
 
 private:
-    /// What a button does to the selection.
+    /// Text, icon and handler of a fault button. The button is disabled if the handler is empty.
     struct ButtonSpec {
         QString text;
         QString tip;
@@ -69,7 +69,7 @@ private:
     QLabel* m_health;
     std::function<void()> m_firstHandler;
     std::function<void()> m_secondHandler;
-    /// What the buttons were made for.
+    /// Concatenated texts of the current buttons, used to skip redundant updates.
     QString m_buttonSignature;
 };
 

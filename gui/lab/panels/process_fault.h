@@ -9,16 +9,16 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// What is done to the process of one node, as menus and buttons offer it.
+/// Faults that act on a node's process, as offered by menus and buttons.
 class ProcessFault {
     Q_DECLARE_TR_FUNCTIONS(ProcessFault)
 
 public:
     enum Kind { Kill, Pause, Resume, Restart, RestartAtNewAddress, Leave, Slow };
 
-    /// Why it cannot be done to the node just now, as a sentence; empty when it can.
+    /// Returns why the fault cannot currently be applied to the node, or an empty string if it can.
     static QString unavailableReason(Kind kind, const LabModel& model, sim::HostId host);
-    /// `by` is how late a slow node handles what it gets; nothing makes it quick again.
+    /// Creates the fault. For Slow, `by` is the processing delay, and zero restores full speed.
     static sim::Fault make(Kind kind, sim::HostId host, base::Duration by = {});
 };
 

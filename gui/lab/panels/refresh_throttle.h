@@ -8,14 +8,14 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// Calls for a refresh of what people read: at most five times a second while the lab runs, at once
-/// when it stands still or something else is selected, and not at all while it is held.
+/// Limits refreshes of text panels to five per second while the lab runs. Refreshes immediately
+/// when the lab is paused or the selection changes.
 class RefreshThrottle final : public QObject {
     Q_OBJECT
 
 public:
     RefreshThrottle(LabModel& model, std::function<void()> refresh, QObject* parent = nullptr);
-    /// Keeps what is shown; what was missed is caught up with afterwards.
+    /// Suspends refreshes while the lab runs. A missed refresh is performed on resume.
     void setSuspended(bool suspended);
     bool isSuspended() const { return m_suspended; }
 

@@ -9,10 +9,10 @@ class QPainter;
 
 namespace swimscope::gui {
 
-/// A rule's mark: that of the message or of the state that it is about.
+/// Paints the icon of a protocol rule, based on the message or state that the rule concerns.
 void paintRule(QPainter& painter, const QRectF& rect, sim::Rule rule);
 
-/// The mark as a widget; its tool tip is the rule's name.
+/// Widget that shows a protocol rule's icon, with the rule's name as its tooltip.
 class RuleGlyph final : public QWidget {
     Q_OBJECT
 
@@ -21,7 +21,7 @@ public:
     void setRule(sim::Rule rule);
     sim::Rule rule() const { return m_rule; }
     QSize sizeHint() const override;
-    /// "Indirect probe"
+    /// Returns the translated name of a rule, for example "Indirect probe".
     static QString ruleName(sim::Rule rule);
 
 protected:

@@ -165,7 +165,8 @@ void CompareView::arrangeCharts() {
     m_chartGrid->setColumnStretch(1, columns == 2 ? 1 : 0);
 }
 
-/// What the papers show best: members that stall now and then, with and without Lifeguard.
+/// Starts the classic Lifeguard experiment: a few nodes stall periodically, and the other run has
+/// Lifeguard disabled.
 void CompareView::startExample() {
     constexpr int kStallSeconds = 6;
     constexpr std::size_t kMaxStalledNodes = 4;

@@ -19,10 +19,9 @@ class LabModel;
 class OptionPanel;
 class RunChart;
 
-/// Two runs of one seed and one script with different options: a sentence, counters with the
-/// difference in words, charts over virtual time, and how each killed node was found out. Looks at
-/// new pictures while it is on the screen only. It is one class because its figures and charts are
-/// of one comparison.
+/// Compares two runs that share a seed and script but use different options. Shows a summary, a
+/// metrics table, charts over virtual time and the detection times of killed nodes. Updates only
+/// while visible. Kept as one class because the table and charts present the same comparison.
 class CompareView final : public QWidget {
     Q_OBJECT
 
@@ -56,7 +55,8 @@ private:
     QLabel* m_headline;
     QLabel* m_differences;
     QLabel* m_caveat;
-    /// By row: name, here, there, difference; the first row is the heads.
+    /// Table labels by row, with columns for name, this run, other run and difference. Row 0 is the
+    /// header.
     QList<QList<QLabel*>> m_metricLabels;
     QGridLayout* m_chartGrid;
     QList<RunChart*> m_charts;

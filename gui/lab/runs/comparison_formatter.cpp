@@ -20,7 +20,7 @@ double secondsAt(base::Instant instant) {
     return base::toSeconds(instant.time_since_epoch());
 }
 
-/// A count since the start.
+/// Returns the points of a cumulative counter.
 std::vector<RunChart::Point> countPoints(const ComparisonSide& side,
                                          std::uint64_t CurvePoint::*count) {
     std::vector<RunChart::Point> points;
@@ -33,7 +33,7 @@ std::vector<RunChart::Point> countPoints(const ComparisonSide& side,
     return points;
 }
 
-/// A count per node and second, over the last second before each point.
+/// Returns a counter's rate per node per second, averaged over the second before each point.
 std::vector<RunChart::Point> ratePoints(const ComparisonSide& side,
                                         std::uint64_t CurvePoint::*count) {
     constexpr double kWindow = 1;
@@ -70,7 +70,8 @@ double ratePerNodeSecond(const ComparisonSide& side, std::uint64_t CurvePoint::*
 
 using DetectionTimeField = std::optional<base::Duration> sim::KillDetection::*;
 
-/// The mean over all kills that have been found out so far; `all`: that everybody knows of.
+/// Returns the mean detection time in seconds over the kills detected so far. With `all`, counts
+/// only kills known to every node.
 std::optional<double> meanTime(const ComparisonSide& side, DetectionTimeField found,
                                bool all = false) {
     double sum = 0;

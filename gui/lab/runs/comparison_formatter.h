@@ -14,48 +14,49 @@ namespace swimscope::gui {
 
 using OptionOverrides = QMap<QString, QString>;
 
-/// What a comparison says, in words and figures.
+/// Builds the text, metrics and chart data for a comparison of two runs.
 class ComparisonFormatter {
     Q_DECLARE_TR_FUNCTIONS(ComparisonFormatter)
 
 public:
-    /// A ready choice of options.
+    /// A named set of option overrides.
     struct Preset {
         QString name;
         OptionOverrides options;
     };
-    /// Without the one that leaves the choice to the person.
+    /// Returns the predefined option sets, excluding the custom entry.
     static std::vector<Preset> presets();
-    /// A preset's name where there is one, else the options themselves.
+    /// Returns the name of the matching preset, or else a list of the options and their values.
     static QString formatOverrides(const OptionOverrides& options);
     static OptionOverrides extractOverrides(const sim::LabComparison& comparison);
-    /// "suspicionMult 6, gossipNodes 1" as options; the first thing that is wrong with it, in one
-    /// sentence, goes to `wrong`. `known` are those that there are, with the values of this run.
+    /// Parses text such as "suspicionMult 6, gossipNodes 1". `known` lists the valid options with
+    /// their current values. On failure, sets `error` to the first problem and returns an empty
+    /// map.
     static OptionOverrides parseOverrides(const QString& text, const sim::LabOptions& known,
                                           QString& error);
-    /// "gossipNodes 1 instead of 3".
+    /// Lists the options that differ, for example "gossipNodes 1 instead of 3".
     static QString formatDifferences(const sim::LabComparison& comparison);
 
-    /// One line of the counters.
+    /// One row of the metrics table.
     struct MetricRow {
         QString name;
         QString baseline;
         QString variant;
-        /// How this run differs from the other.
+        /// Text that describes how this run differs from the other run.
         QString difference;
     };
     static std::vector<MetricRow> metricRows(const sim::LabComparison& comparison);
-    /// "12 false deaths against 0."
+    /// Returns a one-line summary, for example "12 false deaths against 0."
     static QString headline(const sim::LabComparison& comparison);
-    /// What keeps the two from being comparable just now; empty for nothing.
+    /// Returns a warning if the runs are currently not fully comparable, or an empty string.
     static QString caveat(const sim::LabComparison& comparison);
 
-    /// What one of the charts shows.
+    /// Title, value format and data source of one chart.
     struct ChartSpec {
         QString title;
         RunChart::Format format;
         double minUpperBound = 1;
-        /// The values of one run.
+        /// Extracts the chart's points from one run.
         std::function<std::vector<RunChart::Point>(const sim::ComparisonSide&)> points;
     };
     static std::vector<ChartSpec> charts();

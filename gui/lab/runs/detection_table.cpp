@@ -19,7 +19,7 @@ namespace {
 constexpr int kDetectionColumns = 5;
 constexpr int kDetectionRowHeight = 26;
 
-/// Stands below its head, which the style sheet moves in.
+/// Indents cells to align them with the header text, which the style sheet pads.
 class IndentDelegate final : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;

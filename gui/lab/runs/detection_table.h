@@ -9,8 +9,8 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// Each killed node with when it was first suspected, first declared dead and known to all, in this
-/// run and in the other.
+/// Table of killed nodes that shows, for both compared runs, when each was first suspected, first
+/// declared dead and known to be dead by all nodes.
 class DetectionTable final : public QTableWidget {
     Q_OBJECT
 

@@ -13,23 +13,24 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// Updates and how they spread, in words and figures.
+/// Builds the text, metrics and chart data that describe how a gossip update spreads.
 class DisseminationFormatter {
     Q_DECLARE_TR_FUNCTIONS(DisseminationFormatter)
 
 public:
-    /// What a mark begins, if it begins something that spreads; `told` says what was told at it.
+    /// Describes the update that starts at `mark`, or returns an empty string if none does.
+    /// `payload` is the content of a broadcast or metadata change.
     static QString describeStart(const LabModel& model, const sim::Mark& mark,
                                  const QString& payload);
     static Glyph glyph(sim::MarkKind kind);
     static QString formatTime(base::Instant at);
 
-    /// The title of what is followed.
+    /// Returns the title of the tracked update.
     static QString title(const LabModel& model, const sim::LabDissemination& dissemination);
-    /// How far it has come.
+    /// Describes how many nodes have received the update.
     static QString progress(const sim::LabDissemination& dissemination);
-    /// "1 / (1 + 49 e^(-3 t / 0.2 s))".
-    /// With the reason where the update was told more often than the formula says.
+    /// Describes the theoretical curve, for example "1 / (1 + 49 e^(-3 t / 0.2 s))". Adds an
+    /// explanation if the update was transmitted more often than the retransmit limit predicts.
     static QString formula(const sim::LabDissemination& dissemination);
 
     struct MetricRow {
@@ -38,7 +39,8 @@ public:
         QString expected;
     };
     static QList<MetricRow> metricRows(const sim::LabDissemination& dissemination);
-    /// What was measured and what the formula says, in per cent, and where the axis ends.
+    /// Returns the measured and predicted curves in percent, and sets `end` to the end of the time
+    /// axis in seconds.
     static std::vector<RunChart::Line> chartLines(const sim::LabDissemination& dissemination,
                                                   double& end);
 };

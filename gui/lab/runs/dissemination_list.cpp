@@ -51,7 +51,7 @@ QVariant DisseminationListModel::data(const QModelIndex& index, int role) const 
     return role == Qt::DecorationRole ? QVariant(updateGlyph(entry.kind)) : QVariant();
 }
 
-/// A fault of a script or of a person that is a text or metadata for all.
+/// Collects previews of the broadcasts and metadata changes made by the script or the user.
 void DisseminationListModel::collectPayloads() {
     m_payloads.clear();
     if (m_script != nullptr) {
@@ -127,7 +127,7 @@ void DisseminationListModel::refresh() {
     if (rows == m_rows) {
         return;
     }
-    // Nearly always something new on top of what was there.
+    // New marks are usually just prepended, which avoids a model reset.
     const std::size_t fresh = rows.size() - std::min(m_rows.size(), rows.size());
     const bool grown = rows.size() >= m_rows.size() &&
                        std::equal(m_rows.begin(), m_rows.end(),

@@ -13,8 +13,8 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// The marks of the present branch at which something began that spreads, newest first, at most
-/// kMost of them. Looks at new pictures when it is told to.
+/// Lists the timeline marks on the current branch that start a gossip update, newest first, up to
+/// kMaxRows. Call refresh() to read the latest frame.
 class DisseminationListModel final : public QAbstractListModel {
     Q_OBJECT
 
@@ -27,7 +27,7 @@ public:
 
     void refresh();
     const sim::Mark& mark(int row) const { return m_rows[static_cast<std::size_t>(row)]; }
-    /// -1 when it is not there.
+    /// Returns the row of `mark`, or -1 if it is not listed.
     int rowOf(const sim::Mark& mark) const;
     void retranslate();
 
@@ -47,7 +47,7 @@ private:
     PayloadMap m_payloads;
 };
 
-/// Chooses one of them; Up and Down, as in any list.
+/// List view for selecting the gossip update to track.
 class DisseminationList final : public QListView {
     Q_OBJECT
 
@@ -67,7 +67,7 @@ private:
 
     LabModel& m_model;
     DisseminationListModel* m_updates;
-    /// The change of the current row is not the person's.
+    /// True during refresh(), when a change of the current row does not come from the user.
     bool m_refreshing = false;
 };
 

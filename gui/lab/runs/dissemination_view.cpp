@@ -147,7 +147,7 @@ QWidget* DisseminationView::makeMetricsTable(QWidget* parent) {
                 metrics, QStringLiteral("disseminationFigure%1-%2").arg(row).arg(column),
                 row == 0 ? TypeRole::SmallStrong : (strong ? TypeRole::BodyStrong : TypeRole::Body),
                 strong ? nullptr : "secondary");
-            // The words give way, the numbers do not.
+            // When space is short, shrink the name column rather than the numbers.
             label->setMinimumWidth(column == 0 ? 1 : 0);
             grid->addWidget(label, row, column, column == 0 ? Qt::AlignLeft : Qt::AlignRight);
             labels << label;
@@ -192,7 +192,7 @@ void DisseminationView::updateBroadcastButton() {
     const sim::LabFrame& frame = m_model.frame();
     m_start->setText(tr("Start a broadcast at %1").arg(m_model.nodeName(broadcastOrigin())));
     m_start->setAccessibleName(m_start->text());
-    // Whoever does not run tells nobody; that it may not start just now is the engine's to say.
+    // A node must be running to broadcast. The simulator checks any other conditions.
     const QString disabledReason =
         ProcessFault::unavailableReason(ProcessFault::Leave, m_model, broadcastOrigin());
     m_start->setEnabled(!frame.live && broadcastOrigin() != sim::kNoHost &&

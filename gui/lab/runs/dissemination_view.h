@@ -16,8 +16,8 @@ class LabModel;
 class RunChart;
 class DisseminationList;
 
-/// How one update spreads: which one, the share of nodes that know it over time against the
-/// formula, and the figures. Looks at new pictures while it is on the screen only.
+/// Shows how one gossip update spreads: a list of updates, a chart of the measured and predicted
+/// fraction of informed nodes, and metrics. Updates only while visible.
 class DisseminationView final : public QWidget {
     Q_OBJECT
 
@@ -33,7 +33,8 @@ private:
     QWidget* makeEmptyState();
     QWidget* makeContent();
     QWidget* makeMetricsTable(QWidget* parent);
-    /// Who starts a broadcast: the selected node, else the viewpoint, else the first.
+    /// Returns the node that starts a broadcast: the selected node, else the viewpoint node, else
+    /// the first node.
     sim::HostId broadcastOrigin() const;
     void startBroadcast();
     void onFrame();

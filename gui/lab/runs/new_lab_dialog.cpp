@@ -23,12 +23,12 @@ namespace {
 constexpr int kDialogWidth = 460;
 constexpr int kMaxLatencyMs = 5000;
 constexpr double kMaxPercent = 90;
-/// Of letters that take three bytes, what fits.
+/// Number of characters that fit in a 255-byte label at three UTF-8 bytes each.
 constexpr int kMaxLabelLength = 85;
 
 using Options = QMap<QString, QString>;
 
-/// What Lifeguard adds to SWIM and suspicion, switched off.
+/// Returns the option overrides that disable the Lifeguard extensions.
 const Options& withoutLifeguard() {
     static const Options options{{QStringLiteral("awarenessMaxMultiplier"), QStringLiteral("1")},
                                  {QStringLiteral("suspicionMaxTimeoutMult"), QStringLiteral("1")},
@@ -98,7 +98,7 @@ QDoubleSpinBox* NewLabDialog::addPercentBox(QFormLayout& form, const char* name,
     return box;
 }
 
-/// What only matters to programs from outside.
+/// Adds the settings that affect only external nodes.
 void NewLabDialog::addExternalNodeRows(QFormLayout& form, const QList<LabNetwork>& networks) {
     m_bind = new QComboBox(this);
     m_bind->setObjectName(QStringLiteral("newLabBind"));

@@ -17,17 +17,17 @@ class QToolButton;
 
 namespace swimscope::gui {
 
-/// Asks what a lab shall be made of: simulated or on real sockets, how many nodes, which protocol,
-/// what network.
+/// Dialog for configuring a new lab: simulated or live, node count, protocol variant and network
+/// conditions.
 class NewLabDialog final : public QDialog {
     Q_OBJECT
 
 public:
-    /// More would not fit on one thread beside the window.
+    /// Limit for a live lab, whose nodes all run on a single thread alongside the GUI.
     static constexpr int kMaxLiveNodes = 60;
     static constexpr int kMaxNodes = 10000;
 
-    /// `networks`: whose members can be let into a live lab.
+    /// `networks` lists the interfaces on which a live lab can accept external nodes.
     explicit NewLabDialog(const QList<LabNetwork>& networks = {}, QWidget* parent = nullptr);
     void setRequest(const LabRequest& request);
     LabRequest request() const;
@@ -42,7 +42,7 @@ private:
     QDoubleSpinBox* addPercentBox(QFormLayout& form, const char* name, const QString& label);
     void updateControls();
     bool isLive() const;
-    /// More than this computer can join.
+    /// Returns true if the lab will accept nodes from other hosts.
     bool isOpenToNetwork() const;
 
     QList<QToolButton*> m_kinds;

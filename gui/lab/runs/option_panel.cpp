@@ -20,7 +20,7 @@ namespace swimscope::gui {
 
 namespace {
 
-/// The line that a run has in the charts.
+/// Legend sample of the line style that a run has in the charts.
 class LineSample final : public QWidget {
 public:
     LineSample(int index, QWidget* parent) : QWidget(parent), m_index(index) {
@@ -96,7 +96,7 @@ OptionPanel::OptionPanel(LabModel& model, QWidget* parent) : QWidget(parent), m_
     onFrame();
 }
 
-/// The last one leaves the choice to the person; the first is none.
+/// Row 0 stops the comparison, and the last row enables custom options.
 void OptionPanel::onPresetSelected(int row) {
     const auto presets = ComparisonFormatter::presets();
     const bool isCustom = row == m_presets->count() - 1;

@@ -14,7 +14,7 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// Which run the lab's own is compared with: a ready choice, or any options by their names.
+/// Selects the options of the comparison run, either from a preset or as typed name-value pairs.
 class OptionPanel final : public QWidget {
     Q_OBJECT
 

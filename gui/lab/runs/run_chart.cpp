@@ -37,8 +37,8 @@ QColor lineColor(int index) {
     return index == 0 ? theme().s1 : theme().s5;
 }
 
-/// The pieces of a line between its gaps. Qt would do it with a dashed pen at thirty times the
-/// cost, as it would join single lines.
+/// Splits line segments into dashes. Drawing with a dashed QPen, like joining the segments, would
+/// be thirty times slower.
 QList<QLineF> splitIntoDashes(const QList<QLineF>& lines) {
     QList<QLineF> pieces;
     double walked = 0;
@@ -60,14 +60,15 @@ QList<QLineF> splitIntoDashes(const QList<QLineF>& lines) {
     return pieces;
 }
 
-/// The first line is solid, the others dashed.
+/// Draws the segments solid for the first line and dashed for the others.
 void drawSegments(QPainter& painter, const QList<QLineF>& lines, int index) {
     painter.setPen(QPen(lineColor(index), kLineWidth, Qt::SolidLine,
                         index == 0 ? Qt::SquareCap : Qt::FlatCap));
     painter.drawLines(index == 0 ? lines : splitIntoDashes(lines));
 }
 
-/// A disc for the first, a square for the second: told apart without colour.
+/// Paints a disc for the first line and a square for the second, so they can be distinguished
+/// without color.
 void paintEndMark(QPainter& painter, const QPointF& at, int index) {
     painter.setPen(QPen(theme().surface, 1));
     painter.setBrush(lineColor(index));
@@ -78,7 +79,8 @@ void paintEndMark(QPainter& painter, const QPointF& at, int index) {
     }
 }
 
-/// The shortest of 1, 2, 5, 10, ... of which at most `count` fit.
+/// Returns the smallest interval in the series 1, 2, 5, 10, ... that divides `span` into at most
+/// `count` parts.
 double tickInterval(double span, int count) {
     const double rough = std::max(span, 1e-6) / count;
     const double power = std::pow(10, std::floor(std::log10(rough)));
@@ -215,7 +217,7 @@ double RunChart::axisMaximum() const {
     return m_fixedTop ? maximum : tick * std::ceil(maximum / tick - 1e-6);
 }
 
-/// The title and the names of the lines are shortened in a narrow chart.
+/// Shows the full title and legend as a tooltip, because a narrow chart elides them.
 bool RunChart::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip) {
         return QWidget::event(event);

@@ -8,43 +8,45 @@
 
 namespace swimscope::gui {
 
-/// Lines over a common axis of seconds. They differ by dash and by the mark at their end as well as
-/// by colour; each is named above the plot with its value at the cross-hair, or else its last one.
-/// The arrow keys move the cross-hair, Escape puts it away.
+/// Line chart with a time axis in seconds. Lines differ in dash pattern and end marker as well as
+/// color. The legend shows each line's value at the crosshair, or its last value. The arrow keys
+/// move the crosshair and Escape hides it.
 class RunChart final : public QWidget {
     Q_OBJECT
 
 public:
     struct Point {
         double seconds = 0;
-        /// Equal unless one point stands for many.
+        /// Value range. `low` equals `high` unless the point aggregates several samples.
         double low = 0;
         double high = 0;
     };
     struct Line {
         QString name;
         std::vector<Point> points;
-        /// A value holds until the next one.
+        /// True to draw a step line, where each value holds until the next point.
         bool steps = false;
     };
     using Format = std::function<QString(double)>;
 
     explicit RunChart(QWidget* parent = nullptr);
     void setTitle(const QString& title);
-    /// How values are written, and where the axis ends at least; with `fixedTop` it ends there.
+    /// Sets the value formatter and the minimum upper bound of the y axis. With `fixedTop`, the
+    /// axis always ends at `top`.
     void setScale(Format format, double top, bool fixedTop = false);
-    /// From left to right `from` to `to` seconds; the first line is solid, the second dashed.
+    /// Sets the lines and the time range in seconds. The first line is solid and the second is
+    /// dashed.
     void setLines(std::vector<Line> lines, double from, double to);
-    /// The instant that the rest of the lab shows; nothing for none.
+    /// Marks the lab's current time on the chart. Pass nullopt to hide the marker.
     void setPlayhead(std::optional<double> seconds);
 
-    /// Where the cross-hair is.
+    /// Returns the crosshair position in seconds, or nullopt if it is hidden.
     std::optional<double> crosshair() const { return m_crosshair; }
-    /// Elsewhere: another chart of the same time.
+    /// Moves the crosshair without emitting crosshairMoved(), to synchronize it with another chart.
     void setCrosshair(std::optional<double> seconds);
-    /// The value of a line then; nothing before its first point.
+    /// Returns a line's value at the given time, or nullopt before its first point.
     static std::optional<double> valueAt(const Line& line, double seconds);
-    /// The chart in words: its name and the values that are named above it.
+    /// Returns the crosshair time and the legend's values as text for screen readers.
     QString accessibleValue() const;
     const QString& title() const { return m_title; }
 
@@ -86,7 +88,7 @@ private:
     std::optional<double> m_crosshair;
 };
 
-/// The sample of a chart's line: its dash and its mark, for legends elsewhere.
+/// Paints a sample of a line's dash pattern and end marker, for legends outside the chart.
 void paintLineSample(QPainter& painter, const QRectF& rect, int index);
 
 }  // namespace swimscope::gui

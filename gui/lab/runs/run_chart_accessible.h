@@ -6,12 +6,13 @@ namespace swimscope::gui {
 
 class RunChart;
 
-/// A painted chart for screen readers: its name, and as its value what its lines say at the
-/// cross-hair.
+/// Accessibility interface for RunChart. Reports the line values at the crosshair as the widget's
+/// value.
 class RunChartAccessible final : public QAccessibleWidget {
 public:
     explicit RunChartAccessible(RunChart* chart);
-    /// Once, before the first chart is made; again is harmless.
+    /// Registers the interface with Qt. Call this before creating the first chart. Repeated calls
+    /// are harmless.
     static void install();
 
     QString text(QAccessible::Text what) const override;

@@ -2,8 +2,8 @@
 
 namespace swimscope::gui {
 
-/// Has screen readers see a space-time diagram as a list of its lanes. Called before the first
-/// diagram is made; again is harmless.
+/// Exposes the space-time diagram to screen readers as a list of lanes. Call this before creating
+/// the first diagram. Repeated calls are harmless.
 void installSpaceTimeAccessible();
 
 }  // namespace swimscope::gui

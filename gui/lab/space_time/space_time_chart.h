@@ -12,9 +12,9 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// A line for every node and an arrow for every message. Shows a trace and asks its owner for
-/// another window when it is dragged or zoomed. It is one class because painting, keys, pointer and
-/// screen readers go by the same lines and arrows.
+/// Space-time diagram with one lane per node and one arrow per message. It displays a trace and
+/// requests a new time window when the user pans or zooms. Kept as one class because painting,
+/// input and accessibility share the same geometry.
 class SpaceTimeChart final : public QAbstractScrollArea {
     Q_OBJECT
 
@@ -38,19 +38,19 @@ public:
     SpaceTimeScale scale() const;
     int currentLane() const { return m_lane; }
     void setCurrentLane(int lane);
-    /// Of the digest's arrows.
+    /// Returns the index into digest().arrows of the arrow near `point`, or -1.
     int arrowAt(const QPointF& point) const;
     int currentArrow() const { return m_arrow; }
-    /// As if the mouse were there; -1 for none.
+    /// Highlights an arrow as if it were hovered. Pass -1 for none.
     void setCurrentArrow(int arrow);
     QString laneDescription(int lane) const;
-    /// Within the widget.
+    /// Returns a lane's rectangle in widget coordinates.
     QRect laneRect(int lane) const;
 
 Q_SIGNALS:
-    /// A person wants to see another window.
+    /// Emitted when the user pans or zooms to another time window.
     void windowRequested(swimscope::base::Instant from, swimscope::base::Duration width);
-    /// To where the run is.
+    /// Emitted when the user asks to return to the run's current time.
     void presentRequested();
     void digestChanged();
 
@@ -68,7 +68,8 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    /// Everything but what moves by itself.
+    /// Discards the cached pixmap, which holds everything except the playhead and the highlighted
+    /// arrow.
     void invalidateCache();
     void paintCache();
     void paintStatic(QPainter& painter) const;

@@ -12,7 +12,7 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kFilterIcon = 16;
-/// Sealed ones are seen in encrypted clusters only, and need no place here.
+/// There is no filter for opaque messages, which appear only in encrypted clusters.
 constexpr int kFilters = static_cast<int>(MessageStyle::Opaque);
 
 QPixmap makeFilterIcon(MessageStyle style, bool visible) {

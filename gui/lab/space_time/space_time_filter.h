@@ -9,7 +9,7 @@ class QToolButton;
 
 namespace swimscope::gui {
 
-/// The kinds of messages, each with its shape and a switch.
+/// Row of toggle buttons that show or hide each kind of message.
 class SpaceTimeFilter final : public QWidget {
     Q_OBJECT
 

@@ -4,7 +4,7 @@
 
 namespace swimscope::gui {
 
-/// What the lines of a space-time diagram mean.
+/// Legend for the lines and arrows of the space-time diagram.
 class SpaceTimeLegend final : public QWidget {
     Q_OBJECT
 

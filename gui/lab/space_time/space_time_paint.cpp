@@ -20,7 +20,7 @@ namespace swimscope::gui {
 namespace {
 
 constexpr double kMinTickSpacing = 90;
-/// Of what is not part of the story.
+/// Opacity of messages that are not relevant to the subject node.
 constexpr double kFaintOpacity = 0.22;
 constexpr double kAxisText = 22;
 constexpr double kGlyphSize = 13;
@@ -30,7 +30,7 @@ struct SpaceTimeText {
     Q_DECLARE_TR_FUNCTIONS(SpaceTimeText)
 };
 
-/// Nobody is there to hear, or nobody can be heard.
+/// Returns true if the node is not running or is cut off from the network.
 bool isAbsent(sim::HostStatus actual) {
     switch (actual) {
         case sim::HostStatus::NotStarted:
@@ -289,7 +289,8 @@ bool SpaceTimePainter::tryReserve(const QRectF& box) {
     return false;
 }
 
-/// What is told first has room first: moments, then what was lost.
+/// Paints state change notes before lost probe notes, so that they take priority when space is
+/// short.
 void SpaceTimePainter::paintNotes() {
     int count = 0;
     for (const bool lost : {false, true}) {
@@ -357,7 +358,7 @@ void SpaceTimePainter::paintPlayhead(double top, base::Instant now) {
     const double width = QFontMetricsF(font).horizontalAdvance(caption) + 18;
     const QRectF pill(std::clamp(x - width / 2, m_area.left() - width / 2, m_area.right() - width),
                       top + 1, width, scaled(kAxisText) - 2);
-    // A tick's words that it would cover in part go as a whole.
+    // Erase tick labels that the playhead label would partly cover.
     const double half = QFontMetricsF(typeFont(TypeRole::Small)).horizontalAdvance(caption) / 2 + 8;
     for (const base::Instant tick : m_scene.scale.ticks(kMinTickSpacing)) {
         const double at = m_scene.scale.timeToX(tick);

@@ -14,16 +14,16 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// All that a space-time diagram is painted from.
+/// Input data for painting a space-time diagram.
 struct SpaceTimeScene {
     const LabModel& model;
     const sim::MessageTrace& trace;
     const TraceLayout& digest;
     SpaceTimeScale scale;
-    /// Kinds that are not shown.
+    /// Message styles that the user has filtered out.
     const std::set<MessageStyle>& hidden;
     int currentLane = -1;
-    /// Index of an arrow, -1 for none.
+    /// Index of the highlighted arrow, or -1.
     int currentArrow = -1;
     bool focused = false;
 
@@ -33,25 +33,28 @@ struct SpaceTimeScene {
 };
 
 QColor arrowColor(const sim::TraceMessage& message);
-/// A line with a head; what was lost ends in a cross. `strong`: part of what is told.
+/// Paints a message arrow, ending in a cross if the message was lost. `strong` emphasizes messages
+/// relevant to the subject node.
 void paintArrow(QPainter& painter, const QPointF& start, const QPointF& end,
                 const sim::TraceMessage& message, bool strong);
-/// The line of a lane that believes so, from `x1` to `x2` at `y`.
+/// Paints a lane segment from `x1` to `x2` at `y`, styled by the state that the lane's node reports
+/// for the subject.
 void paintStateSegment(QPainter& painter, double x1, double x2, double y,
                        std::optional<swim::State> state, bool absent);
 
-/// Paints in layers from the ground up, each into the rectangle of the lanes.
+/// Paints the layers of a space-time diagram into the lane area. Call the methods in back-to-front
+/// order.
 class SpaceTimePainter {
 public:
     SpaceTimePainter(QPainter& painter, const SpaceTimeScene& scene, const QRectF& area)
         : m_painter(painter), m_scene(scene), m_area(area) {}
 
-    /// Of the times, above the lanes.
+    /// Paints the time axis above the lanes.
     void paintAxis(double top);
     void paintProbeBand();
     void paintLanes();
     void paintArrows();
-    /// The one that is pointed at, over all the others.
+    /// Paints the highlighted arrow on top of the others.
     void paintCurrentArrow();
     void paintNotes();
     void paintPlayhead(double top, base::Instant now);
@@ -66,7 +69,7 @@ private:
     QPainter& m_painter;
     const SpaceTimeScene& m_scene;
     QRectF m_area;
-    /// Where there are words already.
+    /// Rectangles already occupied by text.
     QList<QRectF> m_occupied;
 };
 

@@ -15,7 +15,7 @@ base::Duration fromSeconds(double seconds) {
     return std::chrono::duration_cast<base::Duration>(std::chrono::duration<double>(seconds));
 }
 
-/// Of the way to the lane that it was sent to.
+/// Fraction of its path that a lost message's arrow covers.
 constexpr double kLostArrowFraction = 0.8;
 
 }  // namespace

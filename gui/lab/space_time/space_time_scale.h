@@ -9,41 +9,41 @@
 
 namespace swimscope::gui {
 
-/// Where times and lanes lie in a space-time diagram.
+/// Maps times and lanes to pixel positions in a space-time diagram.
 struct SpaceTimeScale {
     base::Instant from{};
     base::Duration width = std::chrono::seconds(3);
     double left = 0;
     double right = 1;
-    /// The first lane, and from one to the next.
+    /// Y coordinate of the first lane, and the distance between lanes, in pixels.
     double top = 0;
     double laneHeight = 46;
 
     double timeToX(base::Instant at) const;
     base::Instant xToTime(double x) const;
     double laneToY(int lane) const { return top + lane * laneHeight; }
-    /// -1 where there is none; `lanes` is how many there are.
+    /// Returns the lane at `y`, or -1 if there is none. `lanes` is the number of lanes.
     int laneAt(double y, int lanes) const;
     base::Instant to() const { return from + width; }
-    /// Round times within the window, with at least `room` pixels between them.
+    /// Returns round tick times within the window, at least `minSpacing` pixels apart.
     std::vector<base::Instant> ticks(double minSpacing) const;
-    /// How many digits behind the point tell the ticks apart.
+    /// Returns the number of decimal places needed to distinguish adjacent ticks.
     int decimalPlaces(double minSpacing) const;
 
     QPointF arrowStart(const TraceArrow& arrow) const;
-    /// What was lost stops short of its lane.
+    /// Returns the end point of an arrow. A lost message stops short of its destination lane.
     QPointF arrowEnd(const TraceArrow& arrow, bool lost) const;
 
 private:
     double tickInterval(double minSpacing) const;
 };
 
-/// A share of a stretch of time, to the nanosecond.
+/// Multiplies a duration by `fraction`, truncating to nanoseconds.
 inline base::Duration scaleDuration(base::Duration duration, double fraction) {
     return std::chrono::duration_cast<base::Duration>(duration * fraction);
 }
 
-/// From a point to the nearest of a line between two points.
+/// Returns the distance from `point` to the line segment between `a` and `b`.
 double distanceToLine(const QPointF& point, const QPointF& a, const QPointF& b);
 
 }  // namespace swimscope::gui

@@ -42,7 +42,7 @@ SpaceTimeSidePanel::SpaceTimeSidePanel(LabModel& model, SpaceTimeChart& chart, Q
     m_list->setFont(typeFont(TypeRole::Small));
     m_list->setMinimumHeight(scaled(kStepsHeight));
     m_list->setUniformItemSizes(true);
-    // Whether it was lost stands at the end.
+    // Elide in the middle, because the end of a row shows whether the message was lost.
     m_list->setTextElideMode(Qt::ElideMiddle);
     m_chartTitle = makeLabel(panel, QStringLiteral("spaceTimeSpreads"), TypeRole::BodyStrong);
     m_count = makeLabel(panel, QStringLiteral("spaceTimeCount"), TypeRole::Small, "secondary");
@@ -100,7 +100,7 @@ std::vector<SpaceTimeSidePanel::Step> SpaceTimeSidePanel::collectSteps() const {
     const TraceLayout& digest = m_chart.digest();
     std::vector<Step> result;
     for (const TraceAnnotation& note : digest.annotations) {
-        // What held already when the window began happened before it.
+        // Skip actual states that were already in effect when the window began.
         const bool before =
             note.kind == TraceAnnotation::Kind::ActualState && note.at <= trace.window.from;
         if (note.kind != TraceAnnotation::Kind::LostProbe && !before) {

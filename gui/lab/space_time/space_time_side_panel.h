@@ -18,7 +18,8 @@ class LabModel;
 class SpaceTimeChart;
 class SpaceTimeLegend;
 
-/// Beside a space-time diagram: what happens in it step by step, how the doubt spreads, the key.
+/// Side panel of the space-time diagram, with a list of events, a chart of suspicion over time and
+/// the legend.
 class SpaceTimeSidePanel final : public QWidget {
     Q_OBJECT
 
@@ -26,22 +27,23 @@ public:
     static constexpr int kMaxSteps = 100;
 
     SpaceTimeSidePanel(LabModel& model, SpaceTimeChart& chart, QWidget* parent = nullptr);
-    /// The diagram shows something else.
+    /// Updates the panel after the diagram's digest has changed.
     void onDigest();
     void onFrame();
-    /// When the subject came to be doubted last, as far as the run is known.
+    /// Returns when the subject node was last suspected in the simulated part of the run, or
+    /// nullopt.
     std::optional<base::Instant> lastSuspicionTime() const;
 
 Q_SIGNALS:
-    /// To see the last doubt.
+    /// Emitted when the user asks to jump to the last suspicion.
     void lastSuspicionRequested();
 
 private:
-    /// One line of the list.
+    /// One row of the event list.
     struct Step {
         base::Instant at{};
         QString text;
-        /// Of the digest's arrows; -1 for a moment.
+        /// Index into the digest's arrows, or -1 if the row is a state change.
         int arrow = -1;
     };
     std::vector<Step> collectSteps() const;

@@ -26,11 +26,11 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kSpaceTimeBar = 40;
-/// Between two questions for a trace.
+/// Minimum time between trace requests.
 constexpr int kMinRequestIntervalMs = 500;
-/// Of the window that lies before the present.
+/// Fraction of the window that lies before the current time.
 constexpr double kPastFraction = 0.8;
-/// Of the window, by which the run must have gone on for another question.
+/// Fraction of the window width that the run must advance before a new trace is requested.
 constexpr double kRefreshThreshold = 0.01;
 constexpr std::array kWindowSeconds = {0.5, 1.0, 3.0, 10.0, 30.0};
 constexpr int kDefaultWindowIndex = 2;
@@ -135,7 +135,8 @@ void SpaceTimeView::populateSubjects() {
     onFrame();
 }
 
-/// The selected node; with none, whom somebody doubted last.
+/// Makes the selected node the subject. With no selection or subject, uses the most recently
+/// suspected node.
 void SpaceTimeView::onSelection() {
     sim::HostId target = m_model.current();
     if (target == sim::kNoHost && m_subject == sim::kNoHost && m_model.hasNodes()) {

@@ -19,9 +19,9 @@ class LabModel;
 class SpaceTimeChart;
 class SpaceTimeSidePanel;
 
-/// The space-time diagram with what it shows: about whom, how long, which nodes, which messages.
-/// Asks for a trace while it is seen, and again as the run goes on. It is one class because what is
-/// asked for depends on all that is chosen.
+/// The space-time diagram with controls for the subject node, time window, lanes and message kinds.
+/// While visible, it requests traces from the lab as the run advances. Kept as one class because
+/// each trace request depends on all of these controls.
 class SpaceTimeView final : public QWidget {
     Q_OBJECT
 
@@ -29,7 +29,7 @@ public:
     explicit SpaceTimeView(LabModel& model, QWidget* parent = nullptr);
     SpaceTimeChart& chart() { return *m_chart; }
     sim::HostId subject() const { return m_subject; }
-    /// The window moves with the run.
+    /// Returns true if the time window follows the run's current time.
     bool isFollowing() const { return m_following; }
 
 protected:
@@ -48,7 +48,7 @@ private:
     void onDigest();
     void goToPresent();
     void goToLastSuspicion();
-    /// What is wanted now, but not more than twice a second.
+    /// Requests a trace for the current settings, at most twice per second.
     void scheduleTraceRequest();
     void requestTrace();
     bool isOutdated() const;
@@ -77,7 +77,7 @@ private:
     base::Duration m_width = std::chrono::seconds(3);
     bool m_following = true;
     std::shared_ptr<const sim::MessageTrace> m_lastTrace;
-    /// Where the run was when we asked last.
+    /// Virtual time of the run at the last trace request.
     base::Instant m_requestedAt{};
     sim::BranchId m_requestedBranch = sim::kNoBranch;
     QElapsedTimer m_sinceRequest;

@@ -116,7 +116,7 @@ void SuspicionChart::paintSteps(QPainter& painter, int top, swim::State state) c
 void SuspicionChart::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    // An even number, so that the middle line has a whole one.
+    // Round up to an even number so that the middle grid line has an integer label.
     const int top = std::max(kMinAxisMaximum, (this->peakCount() + 1) / 2 * 2);
     paintGrid(painter, top);
     if (m_counts.empty()) {

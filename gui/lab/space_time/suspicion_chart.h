@@ -7,17 +7,17 @@
 
 namespace swimscope::gui {
 
-/// How many nodes doubted somebody over a window of time, as steps.
+/// Step chart of how many nodes report the subject node as suspect or dead over a time window.
 class SuspicionChart final : public QWidget {
     Q_OBJECT
 
 public:
     explicit SuspicionChart(QWidget* parent = nullptr);
-    /// `until`: what is known ends there.
+    /// Sets the counts and the time window. The data ends at `until`, which may be before `to`.
     void setCounts(std::vector<SuspicionCount> counts, base::Instant from, base::Instant to,
                    base::Instant until);
     void setNow(base::Instant now);
-    /// The most at once.
+    /// Returns the highest suspect or dead count in the window.
     int peakCount() const;
 
 protected:

@@ -9,25 +9,26 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// What a space-time diagram says in words.
+/// Formats the text of the space-time diagram.
 class TraceText {
     Q_DECLARE_TR_FUNCTIONS(TraceText)
 
 public:
-    /// "ping 88, lost", "suspects n-07", "refutes, incarnation 2"
+    /// Formats a note, such as "ping 88, lost", "suspects n-07" or "refutes, incarnation 2".
     static QString formatNote(const LabModel& model, const sim::MessageTrace& trace,
                               const TraceAnnotation& note);
-    /// "n-12 → n-07, ping 88, lost"
+    /// Formats a message for the event list, for example "n-12 → n-07, ping 88, lost".
     static QString formatStep(const LabModel& model, const sim::TraceMessage& message);
-    /// What a message says of the subject; empty when it says nothing.
+    /// Describes the state that a message reports for `subject`. Returns an empty string if it
+    /// reports none.
     static QString formatPayload(const LabModel& model, sim::HostId subject,
                                  const sim::TraceMessage& message);
-    /// Lines of a tool tip.
+    /// Returns the multi-line tooltip for a message.
     static QString formatToolTip(const LabModel& model, sim::HostId subject,
                                  const sim::TraceMessage& message);
-    /// "n-12: alive, suspect from 11.900 s, alive from 13.020 s"
+    /// Describes a lane, for example "n-12: alive, suspect from 11.900 s, alive from 13.020 s".
     static QString formatLane(const LabModel& model, const TraceLane& lane);
-    /// The window in one sentence.
+    /// Summarizes the time window in one sentence.
     static QString formatSummary(const LabModel& model, const sim::MessageTrace& trace,
                                  const TraceLayout& digest);
 };

@@ -28,7 +28,7 @@ constexpr int kMaxRows = 12;
 constexpr int kMaxActionsListed = 4;
 enum Column { Name, Fork, End, Actions, ColumnCount };
 
-/// What was done on this branch itself; what led to it stands at its parents.
+/// Describes the actions taken on this branch, excluding those inherited from its parents.
 QString formatBranchActions(const LabModel& model, const sim::LabBranch& branch) {
     QStringList lines;
     int omitted = 0;
@@ -104,7 +104,7 @@ void BranchList::showEvent(QShowEvent* event) {
 
 void BranchList::onFrame() {
     const sim::LabFrame& frame = m_model.frame();
-    // A list that changes below its editor would take the half-written name away.
+    // Do not rebuild during a rename, because that would discard the text being typed.
     const bool editing = m_tree->findChild<QLineEdit*>() != nullptr;
     if (isVisible() && !editing &&
         (frame.branches != m_branches || frame.branch != m_currentBranch)) {
@@ -121,7 +121,8 @@ QTreeWidgetItem* BranchList::findItem(sim::BranchId branch) const {
     return nullptr;
 }
 
-/// Names that nobody gave are made of what was done; a person's own stay as they are.
+/// Returns the branch name, translated if it was generated from an action. Names set by the user
+/// are returned unchanged.
 QString BranchList::displayName(const sim::LabBranch& branch) {
     static const QRegularExpression generatedName(
         QStringLiteral("^(without )?(.+) at ([0-9.]+) s$"));

@@ -14,14 +14,14 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// Every way a run has been made to go, as a tree that pops up: where each leaves its parent and
-/// what was done along it. A click goes there, F2 gives another name.
+/// Popup tree of the run's branches, showing where each forks from its parent and the actions taken
+/// on it. Clicking switches to a branch, and F2 renames it.
 class BranchList final : public QFrame {
     Q_OBJECT
 
 public:
     explicit BranchList(LabModel& model, QWidget* parent = nullptr);
-    /// Above the widget that it belongs to, its right edge below that of the widget.
+    /// Shows the popup above `owner`, aligned with its right edge.
     void popUp(const QWidget& owner);
 
 protected:

@@ -6,11 +6,12 @@ namespace swimscope::gui {
 
 class TimeSlider;
 
-/// The time line as a slider for screen readers; its value is in seconds.
+/// Exposes the timeline to screen readers as a slider whose value is in seconds.
 class TimeAccessible final : public QAccessibleWidget, public QAccessibleValueInterface {
 public:
     explicit TimeAccessible(TimeSlider* slider);
-    /// Once, before the first slider is made; again is harmless.
+    /// Registers the interface with Qt. Call this before creating the first slider. Repeated calls
+    /// are harmless.
     static void install();
 
     void* interface_cast(QAccessible::InterfaceType type) override;

@@ -28,7 +28,7 @@ namespace {
 
 constexpr int kBarHeight = 53;
 constexpr int kProgressDelayMs = 150;
-/// Below it words drop out.
+/// Text labels are hidden below this width.
 constexpr int kMinWidthForLabels = 1000;
 constexpr std::array kSpeeds{0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0, 50.0, 100.0};
 
@@ -206,7 +206,7 @@ void TimeBar::showSpeed() {
     if (!frame.achievedSpeed) {
         return m_actualSpeed->hide();
     }
-    // Two figures are enough, and change less often than three.
+    // Round the speed so that the label changes less often.
     const QString actual =
         TimeText::formatSpeed(*frame.achievedSpeed < 10 ? std::round(*frame.achievedSpeed * 10) / 10
                                                         : std::round(*frame.achievedSpeed));
@@ -281,7 +281,7 @@ void TimeBar::adaptToWidth() {
 
 void TimeBar::resizeEvent(QResizeEvent* event) {
     QFrame::resizeEvent(event);
-    // A layout that is being carried out does not hear of widgets that come and go meanwhile.
+    // Defer the update, because a layout pass in progress ignores widgets that are shown or hidden.
     if (m_wide != (width() >= scaled(kMinWidthForLabels))) {
         QTimer::singleShot(0, this, &TimeBar::adaptToWidth);
     }

@@ -19,9 +19,9 @@ class BranchList;
 class LabModel;
 class TimeSlider;
 
-/// The lab's bottom row: run, pause and step, the time and the line of it, speed, branches, undo.
-/// On real sockets all of it is off and says why. Its keys hold on the whole page that it is on. It
-/// is one class because what can be pressed follows from one moment of the run.
+/// The lab's playback bar: run, pause, step, clock, timeline, speed, branches and undo. In a live
+/// lab the controls are disabled and a tooltip explains why. Its shortcuts apply to the whole page.
+/// Kept as one class because the state of every control follows from the current frame.
 class TimeBar final : public QFrame {
     Q_OBJECT
 
@@ -45,7 +45,8 @@ private:
     void showBranches();
     void updateEnabledState();
     TimeRequests::Unit unit() const;
-    /// What the next undo takes back, as a line of a script; empty for nothing.
+    /// Describes the action that the next undo would revert. Returns an empty string if there is
+    /// none.
     QString lastActionText() const;
     void adaptToWidth();
     void retranslate();
@@ -60,7 +61,7 @@ private:
     QLabel* m_time;
     QProgressBar* m_progress;
     QToolButton* m_cancel;
-    /// A jump that is over at once is no news.
+    /// Delays the seek progress bar so that it does not flash during quick seeks.
     QTimer* m_progressDelay;
     TimeSlider* m_slider;
     QLabel* m_speedLabel;
@@ -71,7 +72,7 @@ private:
     QPushButton* m_branches;
     BranchList* m_list;
     bool m_showsPause = false;
-    /// Words have room.
+    /// True if the bar is wide enough for text labels.
     bool m_wide = true;
 };
 

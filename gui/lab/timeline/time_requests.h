@@ -6,8 +6,8 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// What keys and buttons about time ask a lab for. On real sockets, which know no virtual time,
-/// each does nothing.
+/// Translates playback controls into lab commands. All methods do nothing in a live lab, which has
+/// no virtual time.
 class TimeRequests {
 public:
     using Unit = sim::StepPlayback::Unit;
@@ -16,14 +16,14 @@ public:
 
     void toggleRunning();
     void stepForward(Unit unit);
-    /// One event, or one unit of time.
+    /// Steps back by one event or one unit of time.
     void stepBack(Unit unit);
     void seekToStart();
-    /// Of what is known.
+    /// Seeks to the latest time simulated so far.
     void seekToEnd();
     void seek(base::Instant to);
 
-    /// What a unit takes; nothing for an event.
+    /// Returns the duration of one step unit, or zero for Unit::Event.
     base::Duration unitDuration(Unit unit) const;
 
 private:

@@ -8,7 +8,7 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Which of several marks at one place is shown: what a person looks for first.
+/// Returns the display priority of a mark kind. The highest one in a group is shown.
 int markPriority(sim::MarkKind kind) {
     switch (kind) {
         case sim::MarkKind::Started:
@@ -33,7 +33,7 @@ int markPriority(sim::MarkKind kind) {
     return 0;
 }
 
-/// 1, 2 or 5 times a power of ten seconds, at least `seconds`.
+/// Returns the smallest value of 1, 2 or 5 times a power of ten that is at least `seconds`.
 double roundStep(double seconds) {
     double power = 0.001;
     for (;; power *= 10) {

@@ -8,7 +8,7 @@
 
 namespace swimscope::gui {
 
-/// Where the times of a run stand on a line: from 0 at `left` to `span` at `left` + `width`.
+/// Maps run times to x coordinates on the timeline, from 0 at `left` to `span` at `left` + `width`.
 class TimeScale {
 public:
     TimeScale() = default;
@@ -17,14 +17,14 @@ public:
     base::Duration span() const { return m_span; }
     double left() const { return m_left; }
     double right() const { return m_left + m_width; }
-    /// Kept within the line.
+    /// Returns the x coordinate of a time, clamped to the timeline.
     double timeToX(base::Instant at) const;
     base::Instant xToTime(double x) const;
-    /// Round times with at least `room` pixels between them, 0 first.
+    /// Returns round tick times starting at 0, at least `minSpacing` pixels apart.
     std::vector<base::Instant> ticks(double minSpacing) const;
 
-    /// What a line must show for a run that is to take `planned` and has come to `known`. Grows in
-    /// leaps, so that the line does not move all the time.
+    /// Returns the span to display for a run of length `planned` that has been simulated up to
+    /// `known`. The span grows in steps so that the timeline does not rescale continuously.
     static base::Duration computeSpan(base::Duration planned, base::Instant known);
 
     bool operator==(const TimeScale&) const = default;
@@ -35,17 +35,17 @@ private:
     double m_width = 1;
 };
 
-/// Marks that stand too close to be told apart.
+/// A group of timeline marks that are too close together to draw separately.
 struct MarkCluster {
     double x = 0;
-    /// The one that says most.
+    /// The highest-priority mark, which represents the group.
     sim::Mark mark;
-    /// Of the marks, in order of time.
+    /// Range of the group within the time-sorted list of marks.
     std::size_t first = 0;
     std::size_t count = 0;
 };
 
-/// `marks` are in order of time.
+/// Groups marks that are less than `minSpacing` pixels apart. `marks` must be sorted by time.
 std::vector<MarkCluster> clusterMarks(const std::vector<sim::Mark>& marks, const TimeScale& scale,
                                       double minSpacing);
 

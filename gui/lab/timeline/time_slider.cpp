@@ -108,7 +108,7 @@ void TimeSlider::onFrame() {
     const bool moved = updateScale();
     const double now = m_scale.timeToX(m_model.frame().now);
     const double end = m_scale.timeToX(m_model.frame().end);
-    // Half a pixel is the least that is seen; below that a repaint would be for nothing.
+    // Skip the repaint for movements under half a pixel, which are not visible.
     if (moved || std::abs(now - m_paintedNowX) >= 0.5 || std::abs(end - m_paintedEndX) >= 0.5) {
         m_paintedNowX = now;
         m_paintedEndX = end;

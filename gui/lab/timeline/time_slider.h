@@ -14,14 +14,14 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// A run as a line: how far it is known, what happened when, where it stands. A click or a drag
-/// seeks; while it is dragged the time under the pointer is shown.
+/// Timeline slider that shows the simulated range, the event marks and the current time. Clicking
+/// or dragging seeks, with a preview of the time under the mouse.
 class TimeSlider final : public QWidget {
     Q_OBJECT
 
 public:
     explicit TimeSlider(LabModel& model, QWidget* parent = nullptr);
-    /// What an arrow key goes by.
+    /// Sets the step unit for the arrow keys.
     void setUnit(TimeRequests::Unit unit) { m_unit = unit; }
     const TimeScale& scale() const { return m_scale; }
     const std::vector<MarkCluster>& clusters() const { return m_clusters; }
@@ -41,7 +41,7 @@ protected:
 
 private:
     void onFrame();
-    /// True when the marks stand elsewhere than before.
+    /// Recomputes the scale and mark groups. Returns true if they changed.
     bool updateScale();
     void updateAccessibleText();
     QString toolTipAt(double x) const;
@@ -58,7 +58,7 @@ private:
     TimeScale m_scale;
     std::shared_ptr<const std::vector<sim::Mark>> m_marks;
     std::vector<MarkCluster> m_clusters;
-    /// Where the pointer is, over the line.
+    /// X coordinate of the mouse, or empty if it is not over the slider.
     std::optional<double> m_hoverX;
     bool m_dragging = false;
     double m_paintedNowX = -1;

@@ -10,22 +10,22 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// Virtual times and what stands at them, in words.
+/// Formats virtual times, speeds and timeline marks.
 class TimeText {
     Q_DECLARE_TR_FUNCTIONS(TimeText)
 
 public:
-    /// "12.400 s"
+    /// Formats a time with millisecond precision, for example "12.400 s".
     static QString formatTime(base::Instant at);
-    /// "12.400", for columns.
+    /// Formats a time without its unit for use in columns, for example "12.400".
     static QString formatTimeValue(base::Instant at);
-    /// "30.7 s"
+    /// Formats a duration with one decimal, for example "30.7 s".
     static QString formatDuration(base::Duration duration);
-    /// "0.25 s"
+    /// Formats a duration with two decimals, for example "0.25 s".
     static QString formatPreciseDuration(base::Duration duration);
-    /// "0.5×"
+    /// Formats a playback speed, for example "0.5×".
     static QString formatSpeed(double factor);
-    /// "n-07 is suspected first by n-12"
+    /// Describes a timeline mark, for example "n-07 is suspected, first by n-12".
     static QString formatMark(const LabModel& model, const sim::Mark& mark);
 };
 

@@ -11,11 +11,11 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Under which `tests/lint` files the engine's templates.
+/// Translation context under which the lint tooling extracts the engine's templates.
 constexpr char kContext[] = "Engine";
 
-/// The template in the window's language. Where there is no translation, what comes back is the
-/// key, and then English knows its own form for one.
+/// Returns the template in the UI language. If there is no translation, Qt returns the key, and the
+/// English singular or plural form is used instead.
 QString translateTemplate(const base::Phrase& phrase) {
     const int count =
         phrase.isPlural() ? static_cast<int>(std::min<std::uint64_t>(phrase.count(), INT_MAX)) : -1;
@@ -29,8 +29,9 @@ bool isHan(QChar letter) {
            (letter >= QChar(0x3000) && letter <= QChar(0x303f));
 }
 
-/// Chinese sets a blank beside Latin letters and digits, and none between its own; which of the two
-/// an argument begins and ends with, its template can not know.
+/// Appends `piece`, dropping a space that would end up between two Chinese characters. Chinese uses
+/// spaces only next to Latin letters and digits, and a template cannot know which script an
+/// argument uses.
 void append(QString& text, const QString& piece) {
     if (!piece.isEmpty() && text.size() > 1 && text.back() == QLatin1Char(' ') &&
         isHan(text.at(text.size() - 2)) && isHan(piece.front())) {
@@ -44,7 +45,8 @@ void append(QString& text, const QString& piece) {
     text += piece;
 }
 
-/// Whether the first letter is a template's, and not a name's.
+/// Returns true if the first letter comes from a template rather than from an argument such as a
+/// node name.
 bool startsWithTemplateText(const base::Phrase& phrase) {
     const char* pattern = phrase.englishTemplate();
     if (pattern[0] != '{') {

@@ -8,17 +8,17 @@
 
 namespace swimscope::gui {
 
-/// The engine's sentences in the window's language. Whoever keeps a text instead of its sentence
-/// shows the old language after a switch, so views ask anew and models keep the sentence.
+/// Translates an engine phrase into the UI language. Models should store the phrase rather than the
+/// result, so that views can retranslate it after a language change.
 QString engineText(const base::Phrase& phrase);
 inline QString engineText(const base::LocalizedText& localized) {
     return engineText(localized.phrase());
 }
 QStringList engineText(const std::vector<base::Phrase>& lines);
-/// As a sentence of its own. The engine's begin small, so that they can follow a colon; a name at
-/// the beginning keeps its letters.
+/// Like engineText(), but capitalizes the first letter unless it belongs to a name. Engine phrases
+/// start in lowercase so that they can follow a colon.
 QString capitalizedText(const base::Phrase& phrase);
-/// In English whatever the window speaks: for the clipboard, JSON and files.
+/// Returns the English text regardless of the UI language, for the clipboard, JSON and files.
 QString englishText(const base::Phrase& phrase);
 QStringList englishText(const std::vector<base::Phrase>& lines);
 

@@ -8,8 +8,8 @@
 
 namespace swimscope::gui {
 
-/// What a member's mark and word say, in the order of the counters. One that is disputed shows
-/// that, whatever its verdict.
+/// Display state of a node, in the order of the state counters. Disputed takes precedence over the
+/// verdict.
 enum class MemberState { Alive, Suspect, Dead, Left, Disputed, Unknown };
 
 inline constexpr std::array kMemberStates{MemberState::Alive,    MemberState::Suspect,
@@ -17,10 +17,11 @@ inline constexpr std::array kMemberStates{MemberState::Alive,    MemberState::Su
                                           MemberState::Disputed, MemberState::Unknown};
 
 MemberState toMemberState(const diagnosis::NodeVerdict& verdict);
-/// What one table says.
+/// Converts the state reported in a single member list.
 MemberState toMemberState(poller::ReportedState state);
 MemberState toMemberState(swim::State state);
-/// "alive", "disputed": the same in every translation, for filters, exports and style sheets.
+/// Returns the untranslated name, such as "alive" or "disputed", for filters, exports and style
+/// sheets.
 const char* memberStateName(MemberState state);
 
 }  // namespace swimscope::gui

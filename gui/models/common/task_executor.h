@@ -4,12 +4,11 @@
 
 namespace swimscope::gui {
 
-/// Work that would hold up the window: `job` runs elsewhere, in the order of asking, and touches
-/// nothing of the GUI thread; then `done` runs on the GUI thread. `done` is not called any more
-/// when the one who does the tasks is gone.
+/// Runs slow work off the GUI thread. Jobs run in submission order and must not access GUI state.
+/// `done` then runs on the GUI thread, unless the executor has been destroyed.
 using TaskExecutor = std::function<void(std::function<void()> job, std::function<void()> done)>;
 
-/// Both at once, on the spot.
+/// A TaskExecutor that calls both functions immediately on the calling thread.
 inline void runSynchronously(const std::function<void()>& job, const std::function<void()>& done) {
     job();
     done();

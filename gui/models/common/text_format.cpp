@@ -22,7 +22,7 @@ QString twoDigits(qint64 value) {
     return QStringLiteral("%1").arg(value, 2, 10, QLatin1Char('0'));
 }
 
-/// Milliseconds. A round trip takes time, and 0.0 would say that it does not.
+/// Smaller round-trip times are shown as "< 0.1 ms", because "0.0" would be misleading.
 constexpr double kMinDisplayedRttMs = 0.1;
 
 QString oneDecimal(double value) {
@@ -34,7 +34,7 @@ QString oneDecimal(double value) {
 QString TextFormat::duration(qint64 milliseconds) {
     const qint64 age = std::max<qint64>(milliseconds, 0);
     if (age < kMinute) {
-        // Cut, not rounded: "60.0 s" would be a minute.
+        // Truncate, because rounding could yield "60.0 s".
         const qint64 tenths = age / 100;
         return tr("%1 s").arg(oneDecimal(static_cast<double>(tenths) / 10));
     }
@@ -141,7 +141,7 @@ QString TextFormat::preview(base::BytesView bytes, int maxChars) {
     if (!base::isPrintableUtf8(bytes)) {
         return hex(bytes, maxChars / 3);
     }
-    // Four bytes hold at least one character, so this much is enough to cut from.
+    // A UTF-8 character has at most four bytes, so this prefix is long enough.
     const std::size_t prefixSize =
         std::min(bytes.size(), static_cast<std::size_t>(maxChars) * 4 + 4);
     QString line = QString::fromUtf8(toByteArray(bytes.first(prefixSize)));
@@ -176,7 +176,7 @@ QString TextFormat::nodeName(std::string_view raw) {
     if (raw.empty()) {
         return {};
     }
-    // A name that holds "\\xff" in letters is another than one with that byte.
+    // Escape the backslash of a literal escape sequence, so that it differs from an escaped byte.
     std::string escaped(raw);
     for (std::size_t at = escaped.find("\\x"); at != std::string::npos;
          at = escaped.find("\\x", at + 4)) {

@@ -16,70 +16,73 @@ namespace swimscope::gui {
 
 enum class MemberState;
 
-/// Values as people read them. Numbers follow the user's locale; units stay as the field writes
-/// them.
+/// Formats values for display. Numbers follow the user's locale, and units use their standard
+/// symbols.
 class TextFormat {
     Q_DECLARE_TR_FUNCTIONS(TextFormat)
 
 public:
-    /// An age of `milliseconds`: "3.2 s", "11 min 08 s", "1 h 52 min", "12 d 04:38".
+    /// Formats a duration, as in "3.2 s", "11 min 08 s", "1 h 52 min" or "12 d 04:38".
     static QString duration(qint64 milliseconds);
-    /// The same where there is little room: "3.2 s", "11 min", "1 h", "12 d".
+    /// Formats a duration with a single unit, as in "3.2 s", "11 min", "1 h" or "12 d".
     static QString shortDuration(qint64 milliseconds);
-    /// "0.8 ms": one decimal always, so a column of them lines up. What was not measured is none().
+    /// Formats a round-trip time with one decimal, as in "0.8 ms", so that columns line up. Returns
+    /// placeholder() for nullopt.
     static QString rtt(std::optional<double> milliseconds);
-    /// "0", "0.8", "100": at most one decimal, no unit. What was not measured is none().
+    /// Formats a percentage with at most one decimal and no unit, as in "0.8" or "100". Returns
+    /// placeholder() for nullopt.
     static QString percent(std::optional<double> percent);
     static QString number(qint64 value);
-    /// "37 B", "1.4 kB", "3.0 MB"; 1 kB is 1000 bytes.
+    /// Formats a byte count, as in "37 B", "1.4 kB" or "3.0 MB". 1 kB is 1000 bytes.
     static QString size(qint64 bytes);
-    /// "14:06:41" or, with milliseconds, "14:06:41.250", in local time.
+    /// Formats local time as "14:06:41" or, with milliseconds, "14:06:41.250".
     static QString timeOfDay(qint64 millisecondsSinceEpoch, bool withMilliseconds = false);
     static QString dateAndTime(qint64 millisecondsSinceEpoch);
-    /// Nothing for today, "Thu " for a day of the last week, the date before that: what stands in
-    /// front of a time of day.
+    /// Returns the prefix for a time of day: empty for today, the weekday ("Thu ") within the last
+    /// week, otherwise the date.
     static QString dayPrefix(qint64 millisecondsSinceEpoch);
-    /// "03:12" of today, "Thu 03:12" of another day.
+    /// Formats a time as "03:12" for today or "Thu 03:12" for another day.
     static QString shortTime(qint64 millisecondsSinceEpoch);
 
-    /// shortTime() or "before 03:12", when only the latest possible beginning is known.
+    /// Returns shortTime(), or "before 03:12" if `isBound` is true because the actual start may be
+    /// earlier.
     static QString startTime(qint64 millisecondsSinceEpoch, bool isBound);
-    /// duration() or "more than 3 min 08 s", when only the latest possible beginning is known.
+    /// Returns duration(), or "more than 3 min 08 s" if `isBound` is true because the actual start
+    /// may be earlier.
     static QString age(qint64 milliseconds, bool isBound);
 
-    /// "01 02 2a", with an ellipsis after `maxBytes`.
+    /// Formats bytes as "01 02 2a", with an ellipsis after `maxBytes`.
     static QString hex(base::BytesView bytes, int maxBytes);
-    /// One line: the text itself when the bytes are printable UTF-8, hexadecimal otherwise; cut to
-    /// about `maxChars` characters.
+    /// Returns a single-line preview of about `maxChars` characters: text if the bytes are
+    /// printable UTF-8, otherwise hex.
     static QString preview(base::BytesView bytes, int maxChars);
 
-    /// Metadata that is no tags, as preview() shows it; nothing when it only says in Serf's way
-    /// that there are no tags.
-    /// "12.345 s" of a time that begins at nothing.
+    /// Formats a simulated time as seconds since the start, as in "12.345 s".
     static QString seconds(base::Instant instant);
     static QString metadata(base::BytesView meta, int maxChars);
 
-    /// What others say need not be UTF-8, and may hold letters that nobody sees: those are shown as
-    /// bytes, such as "\xff". Lines stay lines.
+    /// Converts untrusted text for display. Invalid UTF-8 and invisible characters are escaped, as
+    /// in "\xff". Line breaks are preserved.
     static QString text(const std::string& raw);
-    /// What the engine says comes in the window's language from engineText.
+    /// Deleted: use engineText(), which translates engine text.
     static QString text(const base::LocalizedText& localized) = delete;
-    /// A node's name as it is shown, found and clicked: different names always look different. One
-    /// that is no printable UTF-8 shows the bytes in question as "\xff".
+    /// Returns the display name of a node, which the GUI also uses as its key. Distinct names
+    /// always yield distinct results. Unprintable bytes are escaped, as in "\xff".
     static QString nodeName(std::string_view raw);
-    /// The bytes that nodeName() showed; a name a person typed is taken as UTF-8.
+    /// Reverses nodeName(). Unescaped characters are encoded as UTF-8.
     static std::string rawName(const QString& visible);
-    /// What a tool tip may say of a peer's words: never taken for HTML.
+    /// Escapes untrusted text so that a tool tip never interprets it as HTML.
     static QString toolTip(const QString& text);
-    /// `tip`, as toolTip() made it or as it is, below another line.
+    /// Returns a tool tip with the line `first` above `tip`, which may be plain text or a result of
+    /// toolTip().
     static QString toolTip(const QString& first, const QString& tip);
     static QString stateLabel(MemberState state);
     static QString stateLabel(swim::State state);
-    /// "role=db zone=a".
+    /// Formats tags as "role=db zone=a".
     static QString tags(const apps::Tags& tags);
-    /// "n-0001, n-0002", as the window's language sets commas.
+    /// Joins items with the UI language's list separator, as in "n-0001, n-0002".
     static QString list(const QStringList& items);
-    /// Stands where a value does not exist.
+    /// Returns the dash that is shown for a missing value.
     static QString placeholder();
 };
 

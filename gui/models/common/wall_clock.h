@@ -7,8 +7,8 @@
 
 namespace swimscope::gui {
 
-/// What the wall showed at an instant, to date the instants around it. Milliseconds since the
-/// epoch.
+/// Pairs a monotonic instant with its wall-clock time, in order to convert nearby instants.
+/// Wall-clock times are in milliseconds since the epoch.
 struct WallClock {
     base::Instant instant{};
     qint64 wall = 0;

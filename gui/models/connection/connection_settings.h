@@ -14,40 +14,43 @@ namespace swimscope::gui {
 
 using events::AccessMode;
 
-/// What the connection dialog asks for, as the user gave it. Keys are raw bytes, primary first, and
-/// are never stored.
+/// Settings entered in the connection dialog. Keys are raw bytes, primary key first, and are never
+/// saved with the settings.
 struct ConnectionSettings {
     AccessMode mode = AccessMode::Join;
     QStringList seeds;
-    /// They may be of several clusters; said for one start, and never stored.
+    /// Allows the seeds to belong to different clusters. Applies to one connection and is never
+    /// saved.
     bool allowMerge = false;
     QString name;
     QString bind;
     QString advertise;
     QString label;
     QVector<QByteArray> keys;
-    /// It had keys when they were last known, which is all of them that a file may hold.
+    /// True if the cluster uses encryption keys. This flag is saved instead of the keys.
     bool encrypted = false;
-    /// "lan", "wan", "local".
+    /// Timing preset: "lan", "wan" or "local".
     QString timing = QStringLiteral("lan");
-    /// "auto", "plain", "serf", "alertmanager" of what is read; a member speaks "plain", which
-    /// "auto" then means, or "serf".
+    /// Application protocol: "auto", "plain", "serf" or "alertmanager". Join mode supports only
+    /// "plain" and "serf", and treats "auto" as "plain".
     QString app = QStringLiteral("auto");
     QMap<QString, QString> tags;
-    /// Tags that make us somebody's server were confirmed.
+    /// True if the user confirmed tags that make the local node appear to be a server.
     bool allowServerTags = false;
     QString meta;
-    /// Where what is known of the cluster is kept from one start to the next; empty: nowhere. Of a
-    /// saved profile, and no part of it.
+    /// File that preserves the cluster's state between runs; empty for none. It is derived from the
+    /// saved profile but not stored in it.
     QString stateFile;
-    /// As session::LiveSettings; no part of a profile either.
+    /// Directory that records unacknowledged leaves; see session::LiveSettings. Not stored in a
+    /// profile.
     QString pendingLeaveDir;
-    /// More than 0: the embedded demo with that many nodes.
+    /// If positive, starts the embedded demo cluster with this many nodes.
     int demoNodes = 0;
-    /// A lab instead of all of that.
+    /// If set, starts a lab and ignores the other settings.
     std::optional<LabRequest> lab;
 
-    /// To go on would mean to speak in the clear with an encrypted cluster.
+    /// Returns true if the cluster is encrypted but no keys are set, so connecting would send
+    /// plaintext.
     bool isMissingKeys() const { return encrypted && keys.isEmpty(); }
     void clearKeys() {
         encrypted = encrypted || !keys.isEmpty();

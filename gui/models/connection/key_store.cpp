@@ -8,7 +8,7 @@ namespace swimscope::gui {
 
 namespace {
 
-/// A keyring of ours holds a handful; a service that answers every number is not believed.
+/// Upper bound on keys per profile, in case a faulty service returns a value for every entry.
 constexpr int kMaxKeys = 64;
 
 QString entryName(const QString& profile, int index) {
@@ -28,7 +28,7 @@ SecretService::Status toStatus(QKeychain::Error error) {
         default:
             break;
     }
-    // A session without a message bus is told as "other".
+    // A missing D-Bus session bus is reported as a generic error.
     return SecretService::Status::NoService;
 }
 
@@ -63,7 +63,7 @@ private:
         job->start();
     }
 
-    /// Nobody is called when this is gone; the jobs delete themselves.
+    /// Connection context. Destroying it cancels the callbacks; the jobs delete themselves.
     QObject m_context;
 };
 
@@ -136,7 +136,8 @@ void KeyStore::removeKeysFrom(const QString& profile, int index, quint64 request
     if (index >= kMaxKeys) {
         return;
     }
-    // Deleting what is not there is told differently by every keyring, reading is not.
+    // Read before deleting, because keyrings differ in how they report the deletion of a missing
+    // entry.
     m_service->read(entryName(profile, index), [this, profile, index, requestId](
                                                    Status status, const QByteArray&) {
         if (status != Status::Ok || m_latestRequests.value(profile) != requestId) {

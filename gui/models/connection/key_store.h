@@ -10,8 +10,8 @@
 
 namespace swimscope::gui {
 
-/// Where secrets outlive the program. Every call returns at once, and `then` follows later on the
-/// caller's thread, unless the service is gone by then.
+/// Interface to persistent secret storage. Calls return immediately. The callback runs later on the
+/// caller's thread, unless the service has been destroyed.
 class SecretService {
 public:
     enum class Status { Ok, NotFound, NoService, Denied };
@@ -23,12 +23,12 @@ public:
     virtual void remove(const QString& entry, Callback callback) = 0;
 };
 
-/// The desktop's keyring. Without one every call says NoService after some milliseconds; nothing is
-/// ever written anywhere else.
+/// Creates a service backed by the system keyring. If there is no keyring, every call completes
+/// with NoService after a few milliseconds; there is no insecure fallback.
 std::unique_ptr<SecretService> makeKeyring();
 
-/// The gossip keys of profiles: at once in memory, and in the keyring where there is one, an entry
-/// for each key. Never in a file.
+/// Stores the gossip encryption keys of profiles in memory and, if available, in the system keyring
+/// with one entry per key. Keys are never written to a file.
 class KeyStore final : public QObject {
     Q_OBJECT
 
@@ -36,12 +36,12 @@ public:
     explicit KeyStore(std::unique_ptr<SecretService> service, QObject* parent = nullptr);
     ~KeyStore() override;
 
-    /// Raw keys, primary first; none forgets.
+    /// Stores raw keys, primary key first. An empty list deletes the profile's keys.
     void keep(const QString& profile, const QVector<QByteArray>& keys);
-    /// Answered by `fetched`, at once when the keys are in memory.
+    /// Loads a profile's keys and emits fetched(), synchronously if they are cached.
     void fetch(const QString& profile);
     void remove(const QString& profile);
-    /// One sentence when keys do not outlive the program, otherwise empty.
+    /// Returns a warning if keys cannot be persisted, or an empty string.
     QString warning() const;
 
 Q_SIGNALS:
@@ -58,7 +58,8 @@ private:
 
     std::unique_ptr<SecretService> m_service;
     QMap<QString, QVector<QByteArray>> m_keys;
-    /// The newest request about a profile; an older one under way ends when it sees another number.
+    /// ID of the latest request for each profile. An older request in progress stops when it finds
+    /// a different ID.
     QMap<QString, quint64> m_latestRequests;
     quint64 m_lastRequestId = 0;
     Status m_status = Status::Ok;

@@ -2,16 +2,18 @@
 
 namespace swimscope::gui {
 
-/// How many bytes of payload a message of ours may have, by the way it is sent; 0 where that is not
-/// known, because it depends on the keys and the label that we join with.
+/// Maximum payload size of an outgoing message in bytes, for each delivery method. A limit is 0
+/// while it is unknown, since it depends on the keys and label used to join.
 struct MessageSizeLimits {
-    /// To one node by stream; peers close a stream that says more.
+    /// Limit for a TCP message to one node. Peers close the connection if the declared size is
+    /// larger.
     int reliable = 16 << 20;
-    /// To one node in a packet that networks carry whole, beside envelope, label and encryption.
+    /// Limit for an unfragmented UDP packet to one node, after envelope, label and encryption
+    /// overhead.
     int bestEffort = 1300;
-    /// To everybody by gossip.
+    /// Limit for a gossip broadcast.
     int broadcast = 1300;
-    /// In a Serf cluster what goes to everybody is a user event, with Serf's own limit.
+    /// True in a Serf cluster, where a broadcast is a user event with Serf's own size limit.
     bool broadcastIsUserEvent = false;
 
     bool operator==(const MessageSizeLimits&) const = default;

@@ -5,18 +5,19 @@
 
 namespace swimscope::gui {
 
-/// What a person sends, to one node or to everybody.
+/// A message that the user sends to one node or broadcasts.
 struct OutgoingMessage {
-    /// Empty is everybody.
+    /// Recipient. Empty for a broadcast.
     QString node;
     QByteArray payload;
-    /// By stream; otherwise in one packet. Everybody is reached by gossip in any case.
+    /// True to send over TCP, false for a single UDP packet. Broadcasts always use gossip.
     bool reliable = true;
-    /// Text, and not any other bytes.
+    /// True if the payload is text rather than binary data.
     bool isText = true;
-    /// Name of the Serf user event that tells everybody; empty where there are none.
+    /// Name of the Serf user event used for a broadcast. Empty in clusters without user events.
     QString eventName = {};
-    /// Of several such events in quick succession handlers get the last one only.
+    /// Serf's coalesce flag: of several such events in quick succession, handlers receive only the
+    /// last.
     bool coalesce = false;
     /// Wraps the payload in the Swimscope envelope. Otherwise it is sent byte for byte.
     bool envelope = false;

@@ -17,12 +17,12 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kFormat = 1;
-/// A profile is a few hundred bytes; a file beyond this is something else.
+/// A profile is a few hundred bytes, so a larger file than this is rejected.
 constexpr qint64 kMaxFileBytes = 256 * 1024;
 constexpr int kMaxProfiles = 1000;
 constexpr int kMaxNameChars = 100;
 
-/// Takes typed values out of a JSON object and remembers the first that is not what it should be.
+/// Reads typed values from a JSON object and records the first invalid field.
 class ProfileReader {
 public:
     ProfileReader(QJsonObject object, QString& error)
@@ -91,7 +91,8 @@ QString readAll(const QString& path, QByteArray& text) {
     if (!file.open(QIODevice::ReadOnly)) {
         return file.errorString();
     }
-    // A device has no size, and may have no end.
+    // Limit the read instead of checking the size, because a device file has no size and may be
+    // endless.
     text = file.read(kMaxFileBytes + 1);
     return text.size() > kMaxFileBytes ? ProfileStore::tr("it is too large for a profile")
                                        : QString();
@@ -357,16 +358,16 @@ void migrateLastConnection(ProfileStore& store) {
     }
     ClusterProfile profile;
     ConnectionSettings& s = profile.settings;
-    // What is read by default is joined by choice only, even where it used to be joined.
+    // Joining must be an explicit choice, even if the old connection joined.
     s.mode = AccessMode::ObserveTcp;
     s.seeds = seeds;
     s.name = settings.value(QStringLiteral("connection/name")).toString();
     s.label = settings.value(QStringLiteral("connection/label")).toString();
-    // What was read told its dialect by itself, whatever was chosen for joining.
+    // Observe mode detects the application, so the old Join mode setting is ignored.
     s.app = QStringLiteral("auto");
     s.timing = settings.value(QStringLiteral("connection/timing"), s.timing).toString();
     profile.name = s.label.isEmpty() ? seeds.first() : s.label;
-    // A profile of this name is the same cluster, saved by hand.
+    // Ignore a name conflict, which means that the user has already saved this cluster.
     store.save(profile);
 }
 

@@ -9,62 +9,64 @@
 
 namespace swimscope::gui {
 
-/// A cluster that is connected to again and again. Its keys are never part of it: KeyStore has
-/// them.
+/// Saved connection settings for a cluster. Encryption keys are stored separately, in KeyStore.
 struct ClusterProfile {
-    /// Given by the store and kept for ever, so that a new name does not lose the keys.
+    /// Permanent ID assigned by the store, so that renaming a profile does not lose its keys.
     QString id;
     QString name;
-    /// "#rrggbb"; empty is the theme's own.
+    /// Accent color as "#rrggbb". Empty uses the theme's color.
     QString color;
-    /// Sending to it asks more than sending to a test cluster.
+    /// Production clusters require more confirmation before sending.
     bool production = false;
-    /// Without keys.
+    /// Connection settings, without keys.
     ConnectionSettings settings;
 };
 
-/// Nothing is known of it yet. It is read, which leaves nothing behind: a cluster is joined by
-/// choice.
+/// Returns a profile with default settings. It uses TCP-only Observe mode, which leaves no trace in
+/// the cluster; joining must be an explicit choice.
 ClusterProfile makeDefaultProfile();
 
-/// What it is called, whether it was given a name or not: its label or its first seed otherwise.
+/// Returns the profile's name, falling back to its label and then its first seed.
 QString profileDisplayName(const ClusterProfile& cluster);
 
-/// A profile as text for a file, without keys and without its id.
+/// Serializes a profile, without its keys and ID.
 QByteArray profileToJson(const ClusterProfile& profile);
-/// Reads such a text; `error` is empty or one sentence about what is wrong with it.
+/// Parses the output of profileToJson(). Sets `error` to a message on failure and clears it on
+/// success.
 ClusterProfile profileFromJson(const QByteArray& text, QString& error);
 
-/// The profiles in a directory, one JSON file each. Every file is written whole or not at all; one
-/// that cannot be read is named in problems() and left alone. What fails is told as one sentence,
-/// and an empty text means that it is done.
+/// Stores profiles in a directory, one JSON file each. Files are written atomically. An unreadable
+/// file is listed in loadErrors() and left unchanged. Operations return an error message, or an
+/// empty string on success.
 class ProfileStore final : public QObject {
     Q_OBJECT
 
 public:
     explicit ProfileStore(QString directory, QObject* parent = nullptr);
-    /// Beside the settings' file.
+    /// Returns the profile directory next to the settings file.
     static QString defaultDirectory();
-    /// There too: what session::LiveSettings::unackedLeaveDir keeps, which is no single profile's.
+    /// Returns the directory for records of unacknowledged leaves, which all profiles share. It is
+    /// also next to the settings file.
     static QString pendingLeaveDirectory();
 
-    /// By name.
+    /// Returns the profiles, sorted by name.
     const QVector<ClusterProfile>& profiles() const { return m_profiles; }
     const ClusterProfile* find(const QString& id) const;
-    /// A sentence for each file that is no profile.
+    /// Returns one message for each file that could not be loaded.
     const QStringList& loadErrors() const { return m_loadErrors; }
 
     void reload();
-    /// Adds a profile without an id, and gives it one; replaces the one with its id otherwise.
+    /// Saves a profile. A profile without an ID is added and assigned one; otherwise the existing
+    /// profile is replaced.
     QString save(ClusterProfile& profile);
     QString rename(const QString& id, const QString& name);
-    /// Under a name of its own, without the keys.
+    /// Duplicates a profile under a unique name. Keys are not copied.
     QString copy(const QString& id, QString& newId);
     QString remove(const QString& id);
     QString importFile(const QString& path, QString& newId);
     QString exportFile(const QString& id, const QString& path) const;
-    /// What is known of the profile's cluster: names, addresses, last verdicts and their times. It
-    /// goes with the profile.
+    /// Returns the path of the profile's state file, which contains node names, addresses, and the
+    /// last verdicts with their times. The file is deleted with the profile.
     QString stateFile(const QString& id) const;
 
 Q_SIGNALS:
@@ -79,7 +81,8 @@ private:
     QStringList m_loadErrors;
 };
 
-/// The connection of a program that knew no profiles becomes the first one, once.
+/// One-time migration that turns the last connection of a version without profiles into the first
+/// profile.
 void migrateLastConnection(ProfileStore& store);
 
 }  // namespace swimscope::gui

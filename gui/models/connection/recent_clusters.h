@@ -10,20 +10,21 @@ namespace swimscope::gui {
 
 class ProfileStore;
 
-/// A cluster that can be connected to again by one press.
+/// An entry in the list of recently used clusters.
 struct RecentCluster {
-    /// Empty: it was never saved, and `settings` is all that is known; without keys.
+    /// Profile ID. Empty if the connection was never saved, in which case only `settings` (without
+    /// keys) is available.
     QString profile;
     QString name;
-    /// As in ClusterProfile.
+    /// See ClusterProfile.
     QString color;
     bool production = false;
     ConnectionSettings settings;
-    /// Milliseconds since the epoch; 0: never connected to.
+    /// Time of the last connection in milliseconds since the epoch, or 0 for never.
     qint64 lastUsedAt = 0;
 };
 
-/// Where one was lately, newest first.
+/// List of recently used clusters, most recent first.
 class RecentClusters final : public QObject {
     Q_OBJECT
 
@@ -31,10 +32,10 @@ public:
     explicit RecentClusters(const ProfileStore& store, QObject* parent = nullptr);
 
     QList<RecentCluster> list(int maxCount) const;
-    /// Every profile; those that have not been used lately come last.
+    /// Returns all saved profiles, with recently used ones first.
     QList<RecentCluster> saved() const;
     void add(const QString& profile, const ConnectionSettings& settings, qint64 now);
-    /// From and to the settings; keys are never among them.
+    /// Loads the list from QSettings, or saves it there. Keys are never included.
     void restore();
     void save() const;
 
@@ -46,9 +47,9 @@ private:
     QList<RecentCluster> m_recent;
 };
 
-/// "just now", "5 min ago", "3 h ago", then the date; empty for never.
+/// Returns "just now", "5 min ago", "3 h ago", or the date after a day. Empty if `time` is 0.
 QString formatTimeAgo(qint64 time, qint64 now);
-/// "Peek", "Tap" or "Join".
+/// Returns the translated name of an access mode.
 QString accessModeLabel(AccessMode mode);
 
 }  // namespace swimscope::gui

@@ -16,10 +16,12 @@ namespace {
 using Verdict = poller::LinkProbed::Verdict;
 
 constexpr int kHeatSteps = 5;
-/// Below this all networks are quick, and steps nearer to each other than this ratio are chance.
+/// Lower bounds for a color threshold and for the ratio between adjacent thresholds. Smaller
+/// differences are noise.
 constexpr double kMinThresholdMs = 1;
 constexpr double kMinThresholdRatio = 1.25;
-/// Two directions of one path take the same time by nature; the helper's haste makes the rest.
+/// Both directions of a link normally have the same round-trip time. Differences below these limits
+/// come from the helper node's processing delay.
 constexpr double kAsymmetryFactor = 3;
 constexpr double kMinAsymmetryMs = 5;
 
@@ -35,14 +37,16 @@ bool isReachable(const LinkMeasurement& link) {
     return link.verdict == Verdict::Reachable;
 }
 
-/// Both times; a single slow ping says more about that moment than about the way.
+/// Requires both the current and the previous measurement to be slow, because a single slow ping
+/// may be transient.
 bool isSlowerThan(const LinkMeasurement& forward, const LinkMeasurement& reverse) {
     const double minimum = std::min(forward.rttMs, forward.previousRttMs);
     return minimum >= 0 && reverse.rttMs >= 0 && minimum > reverse.rttMs * kAsymmetryFactor &&
            minimum - reverse.rttMs > kMinAsymmetryMs;
 }
 
-/// What is odd about a pair measured both ways; `back` may not have been measured yet.
+/// Returns the kind of anomaly of a pair, if any. `reverse` is null if that direction has not been
+/// measured.
 std::optional<LinkAnomaly::Kind> classifyAnomaly(const LinkMeasurement& forward,
                                                  const LinkMeasurement* reverse) {
     if (forward.verdict == Verdict::Unreachable) {
@@ -60,8 +64,8 @@ std::optional<LinkAnomaly::Kind> classifyAnomaly(const LinkMeasurement& forward,
     return std::nullopt;
 }
 
-/// Bands of one part in a hundred, so that the steps of all round trips are known without sorting
-/// them again for each answer; microseconds and less are one band.
+/// Histogram buckets are 1% wide, so percentiles can be updated without sorting all results. Times
+/// up to one microsecond share a bucket.
 constexpr double kBucketRatio = 1.01;
 constexpr double kMinBucketMs = 0.001;
 
@@ -305,7 +309,8 @@ void ConnectivityModel::updateAnomaly(std::uint32_t from, std::uint32_t to) {
     }
     const LinkMeasurement* reverse = findCurrent(to, from);
     const auto kind = classifyAnomaly(*forward, reverse);
-    // A pair that fails both ways, or one way by what is delivered, is one pair.
+    // If both probes failed, report the pair only once, even if packets are delivered in one
+    // direction.
     const bool failsBothWays =
         kind && reverse != nullptr && reverse->verdict == Verdict::Unreachable;
     const bool isCanonical =

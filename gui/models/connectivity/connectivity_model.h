@@ -16,12 +16,12 @@
 
 namespace swimscope::gui {
 
-/// What one member measured of its way to another.
+/// Result of probing the link from one node to another.
 struct LinkMeasurement {
     poller::LinkProbed::Verdict verdict = poller::LinkProbed::Verdict::HelperUnresponsive;
-    /// Milliseconds; negative when nothing was measured.
+    /// Round-trip time in milliseconds; negative if not measured.
     double rttMs = -1;
-    /// By the measurement before this one.
+    /// Round-trip time from the previous measurement.
     double previousRttMs = -1;
     double probeTimeoutMs = -1;
     std::optional<bool> delivers;
@@ -29,30 +29,31 @@ struct LinkMeasurement {
     qint64 at = 0;
 };
 
-/// What a measurement is worth by now.
+/// Whether a link measurement still reflects the current state.
 enum class LinkFreshness {
     Current,
-    /// One of the two has fallen silent, died or left since: what was measured is no more than
-    /// that.
+    /// One of the two nodes has since stopped responding, died or left, so the result is only
+    /// historical.
     BeforeNodeDown,
-    /// It failed, and one of the two or this computer was away: nothing is known of now.
+    /// The probe failed while one of the two nodes or this host was unreachable, so the current
+    /// state is unknown.
     DuringOutage,
 };
 
-/// A pair whose two directions differ, or of which neither works.
+/// A pair of nodes whose link is asymmetric or fails in both directions.
 struct LinkAnomaly {
     enum Kind { OneWay, Unreachable, AsymmetricRtt };
     QString from;
     QString to;
     Kind kind = OneWay;
 
-    /// One-way first, then by name.
+    /// Orders by kind (one-way links first), then by name.
     bool operator<(const LinkAnomaly& other) const;
 };
 
-/// Measured links in a matrix: the row asks, the column is asked. Names in order. What an answer
-/// costs does not grow with the pairs measured before. It is one class because each answer changes
-/// all of it.
+/// Matrix of link measurements, with source nodes as rows and targets as columns, sorted by name.
+/// The cost of adding a result does not depend on the number of pairs already measured. Kept as one
+/// class because each result updates the matrix, the anomaly list and the color scale together.
 class ConnectivityModel final : public QObject {
     Q_OBJECT
 
@@ -61,34 +62,37 @@ public:
 
     void apply(const std::vector<events::EventRecord>& reports);
     void clear();
-    /// A measurement was submitted under `id`, and the one before is over.
+    /// Starts a new measurement, submitted as command `id`, and ends the previous one.
     void beginMeasurement(swim::CommandId id);
-    /// No more is heard of the measurement under way.
+    /// Stops waiting for the result of the measurement in progress.
     void abortMeasurement();
     bool isMeasuring() const { return m_commandId.has_value(); }
-    /// Why the last measurement failed as a whole; empty when it did not.
+    /// Returns the reason why the last measurement failed as a whole, or an empty phrase.
     const base::Phrase& failure() const { return m_failure; }
 
     int count() const { return static_cast<int>(m_order.size()); }
     QString name(int at) const;
     int indexOf(const QString& name) const;
-    /// Nothing when the pair was not asked yet.
+    /// Returns null if the pair has not been measured.
     const LinkMeasurement* link(int from, int to) const;
-    /// Of a pair that was measured.
+    /// Returns whether the pair's result is still current. The pair must have been measured.
     LinkFreshness freshness(int from, int to) const;
-    /// One-way links first, then pairs without an answer, then uneven ones; at most kMaxAnomalies.
+    /// Returns up to kMaxAnomalies anomalies: one-way links, then unreachable pairs, then
+    /// asymmetric round-trip times.
     const std::vector<LinkAnomaly>& anomalies() const { return m_anomalies; }
     qint64 measuredPairs() const { return static_cast<qint64>(m_links.size()) - m_unanswered; }
-    /// Of which nothing is known, for the member that was to ping the other gave no answer.
+    /// Returns the number of pairs that could not be tested because the source node did not
+    /// respond.
     qint64 unansweredPairs() const { return m_unanswered; }
-    /// Members that are alive, came after the session began, and have no part in what is measured.
+    /// Returns the number of live nodes that joined after the session began and are not part of the
+    /// measurement.
     int unmeasuredNodeCount() const { return m_unmeasuredNodes; }
-    /// Round trips that bound five about equal parts of all measured ones, as far as they differ
-    /// by more than chance; empty before the first.
+    /// Returns five round-trip times that divide the results into color levels of about equal size,
+    /// spaced enough to exceed noise. Empty before the first result.
     const std::vector<double>& heatThresholds() const { return m_thresholds; }
-    /// 0 to 5, by steps().
+    /// Returns the color level of a round-trip time, from 0 to 5; see heatThresholds().
     int heatLevel(double rttMs) const;
-    /// What these members measured, pair by pair.
+    /// Exports the measurements from the given source nodes, with one record per pair.
     ExportTable exportRows(const QList<int>& from) const;
 
     static constexpr std::size_t kMaxAnomalies = 1000;
@@ -101,7 +105,7 @@ private:
     void addMeasurement(const events::EventRecord& report, const poller::LinkProbed& probed);
     bool handleResult(const swim::CommandResult& result);
     void clearLinks();
-    /// False when the same members are gone, back and new as before.
+    /// Updates node availability from `status`. Returns false if nothing changed.
     bool updateAvailability(const WallClock& clock, const diagnosis::ClusterStatus& status);
     LinkFreshness freshness(std::uint32_t from, std::uint32_t to,
                             const LinkMeasurement& link) const;
@@ -113,12 +117,12 @@ private:
     std::unordered_map<std::string, std::uint32_t> m_ids;
     std::unordered_map<std::uint64_t, LinkMeasurement> m_links;
     qint64 m_unanswered = 0;
-    /// Of the measurement before.
+    /// Results of the previous measurement.
     std::unordered_map<std::uint64_t, LinkMeasurement> m_previousLinks;
     std::optional<swim::CommandId> m_commandId;
     base::Phrase m_failure;
-    /// Since when somebody is gone, and from when on its failures count, in milliseconds since the
-    /// epoch.
+    /// When a node went down, and the time after which its failed probes are meaningful, in
+    /// milliseconds since the epoch.
     struct Availability {
         std::optional<qint64> downSince;
         std::optional<qint64> failuresValidFrom;
@@ -126,14 +130,14 @@ private:
     };
     std::map<std::uint32_t, Availability> m_availability;
     int m_unmeasuredNodes = 0;
-    /// Numbers of the names that this measurement is about, and these in order of the names.
+    /// IDs of the nodes in this measurement, as a set and sorted by name.
     std::set<std::uint32_t> m_members;
     std::vector<std::uint32_t> m_order;
-    /// Every odd pair by its key, and in the order of the list.
+    /// All anomalies, indexed by pair key and in display order.
     std::unordered_map<std::uint64_t, LinkAnomaly> m_anomalyByPair;
     std::set<LinkAnomaly> m_sortedAnomalies;
     std::vector<LinkAnomaly> m_anomalies;
-    /// How many measured round trips fall into each of the bands of rttToBucket().
+    /// Number of round-trip times in each bucket; see rttToBucket().
     std::map<int, std::size_t> m_histogram;
     std::vector<double> m_thresholds;
 };

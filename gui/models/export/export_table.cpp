@@ -19,8 +19,8 @@ QJsonValue cellToJson(const QVariant& cell) {
                                                  : QJsonValue::fromVariant(cell);
 }
 
-/// Spreadsheets take a cell that begins so for a formula, whatever blanks stand before it; in East
-/// Asia also where the signs are wide ones.
+/// Returns true if a spreadsheet would treat the text as a formula. Leading whitespace is ignored,
+/// and East Asian locales also accept the full-width operators.
 bool isFormula(const QString& text) {
     const auto first = std::find_if(text.begin(), text.end(), [](QChar c) { return !c.isSpace(); });
     return first != text.end() && QStringView(u"=+-@\uff1d\uff0b\uff0d\uff20").contains(*first);

@@ -15,27 +15,28 @@ class QIODevice;
 
 namespace swimscope::gui {
 
-/// Rows as files and the clipboard hold them: whole values without units, under the names that
-/// `swimscope-node --json` gives them. Needs its model no more, so that another thread can write it
-/// while the model goes on.
+/// Table data for export to a file or the clipboard. Values are raw and have no units, and field
+/// names match `swimscope-node --json`. The table is independent of its model, so another thread
+/// can write it while the model changes.
 struct ExportTable {
-    /// What the rows are, as a file would be called: "nodes".
+    /// Base name for the exported file, such as "nodes".
     QString name;
     QStringList fields;
     qsizetype count = 0;
-    /// The cells of a row, by field: texts, numbers, truths, points in time, and lists and maps of
-    /// texts. An invalid one is not known.
+    /// Returns the cells of a row, one per field: strings, numbers, booleans, timestamps, or lists
+    /// and maps of strings. An invalid QVariant means that the value is unknown.
     std::function<QVariantList(qsizetype row)> row;
 };
 
-/// A field and how its cell is read from a row of some model.
+/// An exported field: its name and the function that extracts its value from a row.
 template <typename Row>
 struct ExportField {
     QString name;
     std::function<QVariant(const Row&)> cell;
 };
 
-/// A table of `fields`; `rowAt` gives a row by its number, on whatever thread asks.
+/// Creates a table with the given fields. `rowAt` returns a row by index and may be called from any
+/// thread.
 template <typename Row, typename RowAt>
 ExportTable makeExportTable(const QString& name, std::vector<ExportField<Row>> fields,
                             qsizetype count, RowAt rowAt) {
@@ -55,7 +56,7 @@ ExportTable makeExportTable(const QString& name, std::vector<ExportField<Row>> f
     return table;
 }
 
-/// The same of rows that are kept for it.
+/// Creates a table that owns its rows.
 template <typename Row>
 ExportTable makeExportTable(const QString& name, std::vector<ExportField<Row>> fields,
                             std::vector<Row> rows) {
@@ -66,29 +67,29 @@ ExportTable makeExportTable(const QString& name, std::vector<ExportField<Row>> f
             qsizetype at) -> const Row& { return (*stored)[static_cast<std::size_t>(at)]; });
 }
 
-/// Not known when it is empty.
+/// Returns `text` as a cell, or an invalid cell if it is empty.
 QVariant exportText(const QString& text);
-/// Milliseconds since the epoch; 0 is no time.
+/// Converts milliseconds since the epoch to a UTC timestamp cell. 0 yields an invalid cell.
 QVariant exportTime(qint64 milliseconds);
-/// At most three decimals.
+/// Returns `value` as a cell, rounded to three decimals.
 QVariant exportNumber(std::optional<double> value);
-/// The bytes as text when all of them are printable, and as hexadecimal digits otherwise: each is
-/// not known where the other is.
+/// exportPrintable() returns the bytes as text if all are printable, and exportHex() returns hex
+/// digits if they are not. In the other case each returns an invalid cell.
 QVariant exportPrintable(base::BytesView bytes);
 QVariant exportHex(base::BytesView bytes);
 
-/// As RFC 4180 has it, in UTF-8. No cell runs as a formula in a spreadsheet: a text that would is
-/// preceded by an apostrophe. Lists and maps are JSON in their cell.
+/// Writes RFC 4180 CSV in UTF-8. Text that a spreadsheet would evaluate as a formula is prefixed
+/// with an apostrophe. Lists and maps are written as JSON.
 void writeCsv(const ExportTable& table, QIODevice& out);
-/// An array with one object a line, without what is not known.
+/// Writes a JSON array with one object per line, omitting unknown values.
 void writeJson(const ExportTable& table, QIODevice& out);
-/// The same for the clipboard; empty when there are no rows. Tabs part the cells, as spreadsheets
-/// and chats like it.
+/// Formats the table for the clipboard, as tab-separated values or JSON. Returns an empty string if
+/// there are no rows.
 QString toTsv(const ExportTable& table);
 QString toJson(const ExportTable& table);
 
-/// JSON when the file's name ends in .json, otherwise CSV. Gives the reason when the file cannot be
-/// written, and leaves no half one behind.
+/// Writes the table atomically, as JSON if `path` ends in .json and otherwise as CSV. Returns an
+/// error message, or an empty string on success.
 QString saveTable(const ExportTable& table, const QString& path);
 
 }  // namespace swimscope::gui

@@ -9,8 +9,8 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Of a node what is copied in no time, even for tens of thousands. The rest is worked out where
-/// the table is written.
+/// The fields of a node that are cheap to copy, even for tens of thousands of nodes. Derived values
+/// are computed on the thread that writes the table.
 struct ExportNode {
     QString name;
     QString address;
@@ -26,7 +26,7 @@ struct ExportNode {
     std::uint32_t incarnation = 0;
     QString status;
     base::Bytes meta;
-    /// Read from `meta` when the row is written.
+    /// Parsed from `meta` when the row is written.
     apps::Tags tags = {};
 };
 
@@ -49,7 +49,7 @@ ExportNode makeExportNode(const NodeRecord& node) {
             node.meta};
 }
 
-/// How many observers agree, and of how many; nothing where none has answered.
+/// Creates a field for an observer count. The cell is empty if no observer has responded.
 NodeField countField(const char* name, std::uint32_t diagnosis::NodeEvaluation::*count) {
     return {name, [count](const ExportNode& node) {
                 return node.memberStatus && node.memberStatus->voters() > 0
@@ -58,7 +58,7 @@ NodeField countField(const char* name, std::uint32_t diagnosis::NodeEvaluation::
             }};
 }
 
-/// What the product's own list of members says.
+/// Creates a field for a value that the product's own member listing shows.
 NodeField roleField(const char* name, std::string apps::MemberRole::*part) {
     return {name, [part](const ExportNode& node) {
                 return node.memberStatus
@@ -75,7 +75,7 @@ QVariant exportTags(const apps::Tags& tags) {
     return plain.isEmpty() ? QVariant() : plain;
 }
 
-/// Metadata that is no tags.
+/// Returns the node's metadata unless it consists of tags.
 base::BytesView nonTagMetadata(const ExportNode& node) {
     return node.tags.empty() ? apps::displayableMeta(node.meta) : base::BytesView();
 }

@@ -6,7 +6,7 @@ namespace swimscope::gui {
 
 class NodeTableModel;
 
-/// These rows of the nodes' table.
+/// Exports the given rows of the node table.
 ExportTable exportNodes(const NodeTableModel& model, const QList<int>& rows);
 
 }  // namespace swimscope::gui

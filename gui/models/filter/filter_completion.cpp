@@ -8,7 +8,8 @@ namespace {
 
 constexpr qsizetype kMaxCandidates = 50;
 
-/// Where the last term begins: behind the last blank, bracket or sign outside quotes.
+/// Returns the start of the last term, which follows the last unquoted space, parenthesis or
+/// logical operator.
 qsizetype findTermStart(const QString& text) {
     bool inQuotes = false;
     qsizetype start = 0;

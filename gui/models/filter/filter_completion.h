@@ -6,21 +6,21 @@
 
 namespace swimscope::gui {
 
-/// What the table has seen, offered as values.
+/// Node names and tags from the node table, offered as filter completions.
 struct FilterVocabulary {
     QStringList names;
-    /// Values by tag.
+    /// Known values for each tag name.
     QMap<QString, QStringList> tags;
 };
 
-/// What could stand in a filter line from character `from` on.
+/// Completion candidates for the part of a filter expression that starts at index `from`.
 struct FilterCompletion {
     qsizetype from = 0;
     QStringList candidates;
 };
 
-/// Completions of the term that ends the text: fields, or the values of its field. Nothing for a
-/// term that has not begun, and nothing that is written already. At most 50.
+/// Returns up to 50 completions for the last term of `text`: field names, or values of the term's
+/// field. An empty term has no completions, and exact matches are omitted.
 FilterCompletion completeFilter(const QString& text, const FilterVocabulary& vocabulary);
 
 }  // namespace swimscope::gui

@@ -14,7 +14,7 @@ bool isLetter(QChar c) {
     return c.isLetter() && c.unicode() < 128;
 }
 
-/// Only words can name a field, so that 10.0.0.1:7946 and [::1] stay free text.
+/// Field names consist of letters, so that 10.0.0.1:7946 and [::1] remain free text.
 bool isFieldName(const QString& text) {
     if (text.startsWith(QLatin1String("tag."), Qt::CaseInsensitive)) {
         return text.size() > 4;

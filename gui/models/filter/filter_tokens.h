@@ -6,12 +6,13 @@
 
 namespace swimscope::gui {
 
-/// The translation context of what a filter line is refused for.
+/// Translation context for filter syntax errors.
 struct FilterText {
     Q_DECLARE_TR_FUNCTIONS(FilterText)
 };
 
-/// One piece of a filter line. A term has a field and a comparison, or only a value (free text).
+/// One token of a filter expression. A term has a field, a comparison and a value, or only a value
+/// (free text).
 struct FilterToken {
     enum class Kind { Open, Close, Or, Not, Term };
     Kind kind = Kind::Term;
@@ -23,19 +24,19 @@ struct FilterToken {
 
 struct FilterTokens {
     std::vector<FilterToken> tokens;
-    /// Empty when the text could be cut into tokens.
+    /// Error message. Empty if tokenizing succeeded.
     QString error;
-    /// The error is only that the text ends too early: somebody is still typing.
+    /// True if the only error is that the text ends early, as it does while the user is typing.
     bool incomplete = false;
 };
 
-/// Cuts a filter line; quotes keep blanks and signs together.
+/// Splits a filter expression into tokens. Spaces and operators inside quotes are literal.
 FilterTokens tokenizeFilter(const QString& text);
 
-/// A term that tokenizeFilter() reads as just this, quoted where it must be. Empty when there is no
-/// such term, because of a quotation mark in the value.
+/// Builds a term that tokenizeFilter() parses back to these arguments, adding quotes if needed.
+/// Returns an empty string if a quotation mark in the value makes that impossible.
 QString makeFilterTerm(const QString& field, const QString& comparison, const QString& value);
-/// The filter line that asks for this term besides all that it asks for already.
+/// Returns the filter expression `text` AND `term`.
 QString appendFilterTerm(const QString& text, const QString& term);
 
 }  // namespace swimscope::gui

@@ -7,7 +7,7 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Milliseconds; seconds when no unit is given.
+/// Parses a duration and returns milliseconds. The default unit is seconds.
 std::optional<double> parseDurationMs(const QString& text) {
     static const std::array<std::pair<const char*, double>, 5> kUnits{
         {{"ms", 1}, {"s", 1000}, {"m", 60000}, {"h", 3600000}, {"d", 86400000}}};

@@ -6,11 +6,11 @@
 
 namespace swimscope::gui {
 
-/// The number that a term compares with; nothing when it is none. A time (the field heard) is in
-/// milliseconds, and written in seconds or with ms, s, m, h or d; a share (agree) may end with %.
+/// Parses the numeric value of a term, or returns nullopt. The `heard` field takes seconds or a
+/// suffix (ms, s, m, h, d) and yields milliseconds. The `agree` field accepts a trailing %.
 std::optional<double> parseFilterNumber(const FilterToken& token);
 
-/// "heard:>10s" is "heard>10s".
+/// Drops a colon that precedes a comparison operator, so "heard:>10s" becomes "heard>10s".
 FilterToken normalizeComparison(FilterToken token);
 
 }  // namespace swimscope::gui

@@ -15,7 +15,7 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Brackets inside brackets; more than anybody types, less than the stack holds.
+/// Maximum nesting depth, which protects against stack overflow.
 constexpr int kMaxDepth = 50;
 
 using Predicate = NodeFilter::Predicate;
@@ -32,7 +32,7 @@ Predicate makeFreeTextTerm(const QString& value) {
     };
 }
 
-/// Empty when the comparison is none for texts.
+/// Returns an empty predicate if the operator does not apply to text.
 Predicate makeTextTerm(const FilterToken& token,
                        const std::function<QString(const NodeRecord&)>& read) {
     const QString value = token.value;
@@ -49,7 +49,8 @@ Predicate makeTextTerm(const FilterToken& token,
 
 using NumberReader = std::function<std::optional<double>(const NodeRecord&, qint64)>;
 
-/// Empty when the comparison is none for numbers. A node without the number never matches.
+/// Returns an empty predicate if the operator does not apply to numbers. A node without a value
+/// never matches.
 Predicate makeNumberTerm(const QString& comparison, double value, NumberReader read) {
     const auto with = [&](auto compare) -> Predicate {
         return [=](const NodeRecord& record, qint64 now) {
@@ -78,7 +79,7 @@ Predicate makeNumberTerm(const QString& comparison, double value, NumberReader r
 struct NumberField {
     const char* name;
     NumberReader read;
-    /// What a value is likely compared with, and one for an error's sentence.
+    /// Default operator for completion, and an example term for error messages.
     char comparison;
     const char* example;
 };
@@ -226,7 +227,7 @@ private:
         if (token.comparison != QLatin1String(":") && token.comparison != QLatin1String("=")) {
             return requireValid(token, {});
         }
-        // Names are English in every translation, so that filters can be passed on.
+        // State names are never translated, so that filters can be shared between users.
         for (const MemberState state : kMemberStates) {
             const QLatin1String name(memberStateName(state));
             if (token.value.compare(name, Qt::CaseInsensitive) == 0) {
@@ -268,7 +269,8 @@ private:
         return requireValid(token, makeNumberTerm(token.comparison, *value, field.read));
     }
 
-    /// A value that may still become one: nothing yet behind a colon's sign, or a word's beginning.
+    /// Returns true if more typing could make the value valid: it is empty or a prefix of a
+    /// keyword.
     static bool isIncompleteValue(const FilterToken& token) {
         const QStringList keywords = NodeFilter::agreementKeywords();
         return token.value.isEmpty() ||
@@ -278,7 +280,7 @@ private:
                 }));
     }
 
-    /// "all" or "split"; empty when a number is meant.
+    /// Returns "all" or "split", or an empty string if the value is not one of these keywords.
     static QString parseAgreement(const FilterToken& token) {
         const bool isEquality =
             token.comparison == QLatin1String(":") || token.comparison == QLatin1String("=");
@@ -316,13 +318,14 @@ private:
                                     .arg(token.field, token.comparison));
     }
 
-    /// An error that the next letters may heal, when nothing follows.
+    /// Records an error, and marks the filter as incomplete if the error is at the end of the
+    /// input.
     Predicate failIncomplete(const QString& error) {
         m_incomplete = m_incomplete || (m_error.isEmpty() && m_pos >= m_tokens.size());
         return fail(error);
     }
 
-    /// The first error stays; the rest would only be its echo.
+    /// Records only the first error, because later ones are usually caused by it.
     Predicate fail(const QString& error) {
         if (m_error.isEmpty()) {
             m_error = error;
@@ -337,7 +340,8 @@ private:
     bool m_timeDependent = false;
 };
 
-/// How a line that ends with a comparison may go on.
+/// Returns the tokenizer error, or lists the valid states if the text ends with "state:" or
+/// "state=".
 QString errorOrHint(const FilterTokens& tokenized, const QString& text) {
     const QString normalized = text.trimmed().toLower();
     const bool expectsState = normalized.endsWith(QLatin1String("state:")) ||

@@ -8,38 +8,38 @@
 
 namespace swimscope::gui {
 
-/// The filter language of the node table. Terms beside each other must all hold, `|` is or, `!`
-/// turns the next term round, brackets group:
-///   state:suspect   name~web   tag.role:db   rtt>50   loss>=1   inc:3   "free text"
-///   agree<100   agree:all   agree:split   accuser:web-1   heard>10s
-/// `:` and `=` compare (without case), `~` searches inside, `<` `>` `<=` `>=` need a number and may
-/// stand after a colon. agree is the share of observers in percent, or all or split; heard a time
-/// in seconds or with ms, s, m, h or d. A word alone is searched in name, address, status, tags and
-/// metadata.
+/// Filter expression for the node table. Adjacent terms are ANDed, `|` is OR, `!` negates the next
+/// term, and parentheses group terms:
+///   state:suspect   name~web   tag.role:db   rtt>50   loss>=1   inc:3   "free text"\n  agree<100
+///   agree:all   agree:split   accuser:web-1   heard>10s\n`:` and `=` test for equality, ignoring
+///   case, and `~` matches a substring. `<`, `>`, `<=` and `>=` take a number and may follow a
+///   colon. `agree` is a percentage of observers, `all` or `split`. `heard` is a duration in
+///   seconds or with a suffix (ms, s, m, h, d). Free text is matched against the name, address,
+///   status, tags and metadata.
 class NodeFilter {
 public:
     struct Parsed;
-    /// The time is the present, in milliseconds since the epoch.
+    /// The second argument is the current time in milliseconds since the epoch.
     using Predicate = std::function<bool(const NodeRecord&, qint64)>;
 
-    /// Matches everything.
+    /// Constructs a filter that matches all nodes.
     NodeFilter() = default;
 
     static Parsed parse(const QString& text);
     bool matches(const NodeRecord& record, qint64 now) const {
         return !m_predicate || m_predicate(record, now);
     }
-    /// What matches depends on the time.
+    /// Returns true if the result can change as time passes.
     bool isTimeDependent() const { return m_timeDependent; }
     bool isEmpty() const { return !m_predicate; }
-    /// Names that may stand before a comparison, for completion and for errors.
+    /// Returns the valid field names, for completion and error messages.
     static QStringList fields();
-    /// What likely stands behind the field: a colon, or a sign for a number.
+    /// Returns the operator to suggest after `field`: a colon, or `<` or `>` for a numeric field.
     static QString defaultComparison(const QString& field);
-    /// Values of the field state.
+    /// Returns the valid values of the `state` field.
     static QStringList states();
 
-    /// Values of the field agree.
+    /// Returns the non-numeric values of the `agree` field.
     static QStringList agreementKeywords();
 
 private:
@@ -49,14 +49,14 @@ private:
 
 struct NodeFilter::Parsed {
     NodeFilter filter;
-    /// One sentence that says what was expected; empty when the text is right.
+    /// Error message that describes what was expected. Empty if the text is valid.
     QString error;
-    /// The text is only not finished; the error says how it may go on.
+    /// True if the text is merely unfinished. `error` then describes how it can continue.
     bool incomplete = false;
 };
 
-/// What a filter says to find others like this cell of NodeTableModel; of what is measured, those
-/// that are no better. Empty where no filter says it.
+/// Returns a filter term that matches nodes similar to this table cell; for a measurement, nodes
+/// with the same or a worse value. Empty if no such term exists.
 QString nodeFilterTerm(const NodeRecord& record, int column, qint64 now);
 
 }  // namespace swimscope::gui

@@ -9,7 +9,7 @@ namespace swimscope::gui {
 namespace {
 
 constexpr base::Duration kMinInterval = std::chrono::milliseconds(500);
-/// Where a node stands that the viewpoint has never heard of.
+/// Index in Row::states for nodes that are unknown to the viewpoint.
 constexpr std::size_t kUnknown = 4;
 
 QByteArray number(std::uint64_t value) {
@@ -59,7 +59,7 @@ void LabHistory::recordSample() {
 
 void LabHistory::dropUndoneRows() {
     const sim::LabFrame& frame = m_model.frame();
-    // Up to where each branch is a past of the present one.
+    // For each ancestor branch, the time up to which it shares its history with the current branch.
     std::map<sim::BranchId, base::Instant> limits;
     base::Instant limit = frame.now;
     limits[frame.branch] = limit;

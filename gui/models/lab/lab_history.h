@@ -8,21 +8,20 @@
 
 namespace swimscope::gui {
 
-/// A lab's counters over its virtual time, to be carried away as a table. Told by the lab's
-/// pictures: a row about every half virtual second, fewer when the run is quicker than that. Going
-/// back forgets what comes later, and another branch what is not its past; a cluster anew forgets
-/// all. GUI thread only.
+/// Records a lab's counters over virtual time for CSV export. It samples lab frames about every 0.5
+/// virtual seconds, or less often if the run is faster. Rewinding or switching branches drops the
+/// rows that are no longer in the past, and a new cluster clears all rows. GUI thread only.
 class LabHistory final : public QObject {
     Q_OBJECT
 
 public:
-    /// More rows than that, and every second one is given up.
+    /// When this count is exceeded, every second row is dropped.
     static constexpr std::size_t kMaxRows = 20000;
 
     explicit LabHistory(LabModel& model, QObject* parent = nullptr);
 
     std::size_t rowCount() const { return m_rows.size(); }
-    /// Comma separated, a head line first; numbers as in C, times in virtual seconds.
+    /// Returns CSV with a header line. Numbers use the C locale, and times are in virtual seconds.
     QByteArray toCsv() const;
 
 private:
@@ -39,7 +38,7 @@ private:
     };
 
     void recordSample();
-    /// Rows of what has not happened on the present branch.
+    /// Removes rows that are not in the past of the current branch.
     void dropUndoneRows();
     void downsample();
 

@@ -10,13 +10,13 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Named in the details; the matrix shows them all.
+/// Maximum number of suspecters named in the details. The matrix shows all of them.
 constexpr std::size_t kMaxSuspecters = 16;
 
 using sim::HostId;
 using sim::HostStatus;
 
-/// Who is doubted by whom, by observer and then by subject.
+/// Returns the frame's reported states, sorted by observer and then by subject.
 std::vector<sim::LabReportedState> sortStatesByObserver(const sim::LabFrame& frame) {
     std::vector<sim::LabReportedState> states = frame.reportedStates == nullptr
                                                     ? std::vector<sim::LabReportedState>()
@@ -46,21 +46,23 @@ poller::ReportedState toReportedState(swim::State state) {
     return poller::ReportedState::Left;
 }
 
-/// Our own nodes are looked into with every frame; a guest is asked now and then.
+/// Returns when the observer's view was read. Lab nodes are read in every frame, but external nodes
+/// are polled periodically.
 base::Instant answeredAt(const sim::LabFrame& frame, HostId observer) {
     const bool polled =
         frame.externalNodes != nullptr && frame.externalNodes->lastPolled.contains(observer);
     return polled ? frame.externalNodes->lastPolled.at(observer) : frame.now;
 }
 
-/// Whoever left and is forgotten is not looked for any more.
+/// Returns false for a node that has not started, or that has left and been reaped everywhere.
 bool isObserved(const sim::LabNode& node) {
     const bool listed = node.stateCounts[static_cast<std::size_t>(swim::State::Left)] > 0;
     return node.truth != HostStatus::NotStarted &&
            (node.verdict.verdict != diagnosis::Verdict::Left || listed);
 }
 
-/// How many say what the verdict says. Whoever has forgotten a member takes it for gone.
+/// Counts the observers that agree with the verdict. An observer that has reaped the node counts as
+/// reporting it dead or left.
 void countVotes(const diagnosis::ViewMatrix& matrix, std::size_t row,
                 diagnosis::NodeEvaluation& member) {
     for (std::size_t observer = 0; observer < matrix.observers().size(); ++observer) {
@@ -157,7 +159,7 @@ void LabMemberViews::updateIdentities(const sim::LabFrame& frame) {
 
 void LabMemberViews::updateViews(const sim::LabFrame& frame, const Selection& selection) {
     const std::vector<sim::LabReportedState> states = sortStatesByObserver(frame);
-    // Tables are by name.
+    // Member lists must be sorted by name.
     std::vector<std::pair<wire::IdentityRef, HostId>> records;
     for (const HostId host : selection.observed) {
         records.emplace_back(identityFor(host), host);

@@ -10,21 +10,19 @@
 
 namespace swimscope::gui {
 
-/// Makes digests of a lab's pictures, as if every node that runs had just answered a peek. The
-/// verdicts are those of the picture, so that the map says the same. Costs a row for every pair
-/// that is shown, so it is a task; of very many nodes only those are shown that somebody holds
-/// for anything but alive, and first the observers that do.
-///
-/// A picture says of no pair which incarnation the observer has heard of; each node has its newest
-/// one everywhere.
+/// Builds member view snapshots from lab frames, as if every running node had just been polled.
+/// Verdicts are taken from the frame, so they match the lab map. The cost is one entry per
+/// displayed pair, so this runs as a background task. In very large labs, only nodes that some
+/// observer reports as not alive are shown, and those observers are preferred.
+/// A frame has no incarnation number per observer, so all views use each node's latest incarnation.
 class LabMemberViews {
 public:
-    /// Up to so many nodes all are shown; above, so many observers and so many of the observed.
+    /// Maximum number of observers and of observed nodes. Labs up to this size are shown in full.
     static constexpr std::size_t kMaxNodes = 1000;
 
     std::shared_ptr<const MemberViewsSnapshot> buildSnapshot(
         const sim::LabFrame& frame, std::chrono::system_clock::time_point wall);
-    /// Nodes that observe: ours that run, and programs from outside whose tables were read.
+    /// Returns true for a running lab node, or an external node whose member list has been polled.
     static bool isObserver(const sim::LabFrame& frame, const sim::LabNode& node);
 
 private:
@@ -33,10 +31,12 @@ private:
         std::vector<sim::HostId> observed;
     };
     Selection selectNodes(const sim::LabFrame& frame) const;
-    /// What was heard before is of another run, or of observers that are gone.
+    /// Discards the stored views if the branch changed, time went backward or an observer
+    /// disappeared.
     void resetIfNeeded(const sim::LabFrame& frame, const Selection& selection);
     void updateViews(const sim::LabFrame& frame, const Selection& selection);
-    /// By host; the same objects as long as nobody comes or moves, so that tables compare quickly.
+    /// Caches one identity per host. The objects are reused until a node is added or changes, so
+    /// that member lists compare quickly.
     void updateIdentities(const sim::LabFrame& frame);
     const wire::IdentityRef& identityFor(sim::HostId host) const {
         return m_records[sim::indexOf(host)];

@@ -43,7 +43,8 @@ void LabModel::clear() {
     Q_EMIT frameChanged();
 }
 
-/// Everybody hears of the new nodes before anybody hears of a selection among them.
+/// Emits nodesChanged() before selectionChanged(), so that views have the new nodes when the
+/// selection changes.
 void LabModel::rebuildNameIndex() {
     m_hosts.clear();
     for (const sim::LabNode& node : m_frame->nodes) {

@@ -12,8 +12,8 @@
 
 namespace swimscope::gui {
 
-/// The lab as it looked last, what is selected in it, and the requests of its views. Is told
-/// everything; GUI thread only.
+/// Stores the latest lab frame and the node selection, and forwards requests from the lab views.
+/// Frames are pushed to the model. GUI thread only.
 class LabModel final : public QObject {
     Q_OBJECT
 
@@ -22,53 +22,55 @@ public:
 
     explicit LabModel(QObject* parent = nullptr);
 
-    /// Never null; without nodes while there is no lab or its cluster is being made.
+    /// Returns the current frame. It has no nodes while there is no lab or its cluster is being
+    /// created.
     const sim::LabFrame& frame() const { return *m_frame; }
-    /// To keep it for longer than this call.
+    /// Returns the current frame as a shared pointer, for callers that need to retain it.
     const Frame& sharedFrame() const { return m_frame; }
     bool hasNodes() const { return !m_frame->nodes.empty(); }
-    /// An older picture, or the one that is shown, changes nothing.
+    /// Replaces the current frame. The same or an older frame is ignored.
     void setFrame(Frame frame);
-    /// There is no lab: nothing is shown, nothing is selected.
+    /// Clears the frame and the selection.
     void clear();
-    /// The lab has ended: its last picture stays, and nothing can be done to it any more.
+    /// Marks the lab as ended. The last frame stays visible, and further requests are ignored.
     void markEnded();
     bool hasEnded() const { return m_ended; }
 
-    /// What the viewpoint holds the node to be; from everybody's view their common verdict.
+    /// Returns the node's state as reported by the viewpoint, or the combined verdict if no
+    /// viewpoint is selected.
     MemberState displayState(const sim::LabNode& node) const;
-    /// Empty for kNoHost and for who is not there.
+    /// Returns the display name, or an empty string for kNoHost or an unknown host.
     QString nodeName(sim::HostId host) const;
-    /// kNoHost when nobody is called so.
+    /// Returns the host with this name, or kNoHost.
     sim::HostId findHost(const QString& name) const;
-    /// Null for who is not there.
+    /// Returns null if the host does not exist.
     const sim::LabNode* node(sim::HostId host) const;
-    /// Programs from outside that our nodes do not hold for gone.
+    /// Returns the number of external nodes whose verdict is alive or suspect.
     int externalNodeCount() const;
 
-    /// In the order of selecting, each once.
+    /// Returns the selected hosts in selection order, without duplicates.
     const QList<sim::HostId>& selection() const { return m_selection; }
-    /// The last one of it, which details are shown of; kNoHost when nothing is selected.
+    /// Returns the most recently selected host, whose details are shown, or kNoHost.
     sim::HostId current() const;
     void select(const QList<sim::HostId>& hosts);
 
-    /// What a view wants done; whoever runs the lab hears it.
-    /// Nobody does once the lab is over.
+    /// Emits requested() to pass a view's command to the lab session. Does nothing after the lab
+    /// has ended.
     void request(const sim::LabCommand& command) {
         if (!m_ended) {
             Q_EMIT requested(command);
         }
     }
     void requestFault(const sim::Fault& fault) { request(sim::ApplyAction{sim::LabAction(fault)}); }
-    /// More than the programs on this computer shall be able to join.
+    /// Requests that the lab listen on a network interface, so that other hosts can join.
     void requestNetworkAccess() { Q_EMIT networkAccessRequested(); }
-    /// Something that was requested could not be done.
+    /// Reports that a request could not be carried out.
     void reportError(const QString& message) { Q_EMIT requestFailed(message); }
 
 Q_SIGNALS:
-    /// At most 60 times a second.
+    /// Emitted at most 60 times per second.
     void frameChanged();
-    /// Nodes came, went or changed their names; comes before frameChanged.
+    /// Emitted before frameChanged() when nodes were added, removed or renamed.
     void nodesChanged();
     void selectionChanged();
     void requested(const swimscope::sim::LabCommand& command);

@@ -6,45 +6,47 @@
 
 namespace swimscope::gui {
 
-/// What a session is for the lab: nothing to do with it, virtual time, or real sockets.
+/// Kind of lab that a session runs: none, a simulation in virtual time, or a live lab on real
+/// sockets.
 enum class LabKind { None, Simulation, Live };
 
-/// An address of this computer in a network whose members a live lab can let in.
+/// A network address of this host on which a live lab can accept external nodes.
 struct LabNetwork {
     QString address;
-    /// "eth0".
+    /// Interface name, such as "eth0".
     QString interface;
 };
 
-/// Which lab a person wants.
+/// Parameters for starting a lab.
 struct LabRequest {
-    /// For the title; empty for a cluster without a lesson.
+    /// Shown in the window title. Empty for a lab without a lesson.
     QString title;
-    /// 0: what the script says, else 50, or 10 of a live one.
+    /// Number of nodes. 0 uses the script's value, or else 50 (10 for a live lab).
     int nodes = 0;
-    /// 0: what the script says, else 1.
+    /// Random seed. 0 uses the script's value, or else 1.
     quint64 seed = 0;
-    /// "lan", "wan", "local"; not with a script.
+    /// Timing preset: "lan", "wan" or "local". Not used with a script.
     QString timing = QStringLiteral("lan");
-    /// Options of every node by the names that scripts use; not with a script.
+    /// Options for all nodes, keyed by their names in scripts. Not used with a script.
     QMap<QString, QString> options;
-    /// Of every link, one way, give or take a third: slow enough to be seen under way.
+    /// One-way latency of every link, with a jitter of one third. The default is high enough to see
+    /// messages in flight.
     int latencyMs = 60;
     double lossPercent = 0;
     double duplicatePercent = 0;
     double reorderPercent = 0;
-    /// A lesson or any other script, as text; and a run that was saved, instead of all the others.
+    /// Text of a lesson or other script, and a saved run. A saved run overrides all other fields.
     QByteArray script;
     QByteArray savedRun;
-    /// Real sockets, which others can join, instead of a simulation.
+    /// Uses real sockets instead of a simulation, so that external nodes can join.
     bool live = false;
-    /// Of a live lab: where its nodes listen. All in the network of that address can join.
+    /// Live lab only: the bind address. Any host on that network can join.
     QString bind = QStringLiteral("127.0.0.1");
-    /// Of a live lab: clusters with other labels are left alone.
+    /// Live lab only: the memberlist label, which isolates the lab from clusters with other labels.
     QString label;
-    /// Of a live lab: "plain" or "serf", which is what others must speak to join it.
+    /// Live lab only: the application protocol that external nodes must use, "plain" or "serf".
     QString app = QStringLiteral("plain");
-    /// Goes on at once.
+    /// Starts running immediately instead of paused.
     bool running = true;
 };
 

@@ -10,20 +10,20 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Lanes of a window in which nobody took part.
+/// Number of lanes shown when fewer than two nodes participated in the time window.
 constexpr std::size_t kFallbackLanes = 12;
 
 bool isNotAlive(std::optional<swim::State> state) {
     return state && *state != swim::State::Alive;
 }
 
-/// Gossip about others comes to the subject as well.
+/// Distinguishes probe traffic from gossip about other nodes, which the subject also receives.
 bool isProbeMessage(sim::MessageKind kind) {
     return kind == sim::MessageKind::Ping || kind == sim::MessageKind::IndirectPing ||
            kind == sim::MessageKind::Ack || kind == sim::MessageKind::Nack;
 }
 
-/// What there is to know of a host before it has a lane.
+/// A host's involvement in the trace, used to select and order the lanes.
 struct HostActivity {
     bool participates = false;
     bool probes = false;
@@ -102,7 +102,8 @@ private:
             m_delays.empty() ? (m_trace.window.to - begin()) / 100 : m_delays[m_delays.size() / 2];
     }
 
-    /// Who noticed first, its helpers, the subject, the others as they came to doubt or to speak.
+    /// Returns the sort key of a lane. The order is the first suspecter, its indirect probe
+    /// helpers, the subject, and then the other nodes by their first suspicion or message.
     auto rank(sim::HostId host) const {
         const HostActivity& activity = m_activity.at(host);
         const auto helpers = m_helpers.find(m_firstSuspecter);
@@ -193,7 +194,8 @@ private:
         limitArrows();
     }
 
-    /// Of all that told a node the same, what came first, unless the node believed it before.
+    /// Marks the first message that delivers each state update to a node as primary, unless the
+    /// node already had that state.
     void markFirstDeliveries() {
         using Delivery = std::tuple<sim::HostId, swim::State, std::uint32_t>;
         std::map<Delivery, TraceArrow*> first;
@@ -261,7 +263,7 @@ private:
             [](const TraceAnnotation& a, const TraceAnnotation& b) { return a.at < b.at; });
     }
 
-    /// The first of each kind, and every answer of the subject.
+    /// Annotates the first suspect, dead and left report, and every refutation by the subject.
     void annotateStateChanges() {
         std::set<swim::State> annotated;
         std::optional<std::uint32_t> ownIncarnation;
@@ -325,7 +327,7 @@ private:
         }
     }
 
-    /// The last ping of who noticed first, before it did.
+    /// Finds the last ping from the first suspecter to the subject before the suspicion began.
     void findProbe() {
         const auto activity = m_activity.find(m_firstSuspecter);
         if (activity == m_activity.end() || *activity->second.firstSuspicionAt <= begin()) {

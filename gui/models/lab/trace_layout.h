@@ -9,7 +9,7 @@
 
 namespace swimscope::gui {
 
-/// What a lane's owner believes of the subject for a while.
+/// A period during which a lane's node reports one state for the trace subject.
 struct ReportedStateSpan {
     base::Instant from{};
     base::Instant to{};
@@ -27,45 +27,46 @@ struct TraceLane {
     std::vector<ActualStateSpan> actualStates;
 };
 
-/// What an arrow is to the subject.
+/// How a message relates to the trace subject.
 enum class ArrowRole : std::uint8_t {
-    /// Nothing to do with it.
+    /// The message does not concern the subject.
     Unrelated,
-    /// Part of its being probed.
+    /// The message is part of a probe of the subject.
     Probe,
-    /// Says that it is suspect, dead or gone.
+    /// The message reports the subject as suspect, dead or left.
     Suspicion,
-    /// Says that it is alive.
+    /// The message reports the subject as alive.
     Alive,
 };
 struct TraceArrow {
-    /// Of the trace's messages.
+    /// Index into the trace's messages.
     std::size_t message = 0;
     int from = 0;
     int to = 0;
     base::Instant sent{};
-    /// Where what was lost on the way would have come to in the usual time.
+    /// Arrival time. For a lost message, the time at which it would have arrived with the median
+    /// delay.
     base::Instant end{};
     ArrowRole role = ArrowRole::Unrelated;
-    /// Part of the story: a probe of the subject, or what first told a node something about it.
-    /// What only tells it again is not.
+    /// True for a probe of the subject, or the first message that delivers a state update about it
+    /// to a node. False for redundant gossip.
     bool isPrimary = false;
 };
 
-/// A moment that is told at its lane.
+/// A labeled event on a lane.
 struct TraceAnnotation {
     enum class Kind : std::uint8_t { LostProbe, Suspects, Dies, Leaves, Refutes, ActualState };
     Kind kind = Kind::ActualState;
     int lane = 0;
     base::Instant at{};
-    /// LostProbe: which; Refutes: the incarnation.
+    /// The probe number for LostProbe, or the incarnation for Refutes.
     std::uint32_t number = 0;
     sim::HostStatus actualState = sim::HostStatus::Running;
-    /// LostProbe: of the trace's messages.
+    /// For LostProbe, the index into the trace's messages.
     std::size_t message = 0;
 };
 
-/// How many nodes held the subject suspect and dead from then on.
+/// Number of nodes that report the subject as suspect and as dead, from `at` onward.
 struct SuspicionCount {
     base::Instant at{};
     int suspect = 0;
@@ -74,33 +75,33 @@ struct SuspicionCount {
     bool operator==(const SuspicionCount&) const = default;
 };
 
-/// From the ping that was not answered to the suspicion that came of it.
+/// The period from an unanswered ping to the resulting suspicion.
 struct ProbeBand {
     sim::HostId prober = sim::kNoHost;
     base::Instant from{};
     base::Instant to{};
 };
 
-/// A trace in the order of the screen.
+/// A message trace laid out as the lanes and arrows of a sequence diagram.
 struct TraceLayout {
     std::vector<TraceLane> lanes;
-    /// Lanes that there could be.
+    /// Number of hosts in the trace, including those without a lane.
     int hosts = 0;
-    /// Of the subject; -1 when there is none.
+    /// Index of the subject's lane, or -1 if there is none.
     int subjectLane = -1;
-    /// Those with nothing to do with the subject first, then what is told again, so that they lie
-    /// below the story.
+    /// Arrows in painting order: unrelated messages, then redundant gossip, then primary arrows on
+    /// top.
     std::vector<TraceArrow> arrows;
-    /// Arrows beyond what can be told apart, those with nothing to do with the subject first.
+    /// Number of arrows omitted because of kMaxArrows. Unrelated messages are omitted first.
     std::size_t omittedArrows = 0;
     std::vector<TraceAnnotation> annotations;
     std::vector<SuspicionCount> suspicionCounts;
     std::optional<ProbeBand> probe;
-    /// Nobody doubts the subject in this window, and nothing is said of it.
+    /// True if no node or message reports the subject as suspect, dead or left in this time window.
     bool quiet = true;
 };
 
-/// Of a digest.
+/// Maximum number of arrows in a layout.
 inline constexpr std::size_t kMaxArrows = 3000;
 
 enum class LaneFilter : std::uint8_t { Participants, All };

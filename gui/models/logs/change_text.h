@@ -4,10 +4,10 @@
 
 namespace swimscope::gui {
 
-/// Whom it is about: the member, or the culprits of a finding.
+/// Returns the display name of the changed node, or the names of the nodes that a finding blames.
 QStringList selectedCellNodes(const diagnosis::Change& change);
-/// What happened in the cluster, as a line of the event log: dated when it happened, not when we
-/// learnt of it.
+/// Converts a cluster change to an event log line, dated when the change happened rather than when
+/// it was detected.
 EventLine makeChangeLine(const events::EventRecord& report, const diagnosis::Change& change);
 
 }  // namespace swimscope::gui

@@ -11,7 +11,7 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Typed lines kept for the arrow keys and the next start.
+/// Maximum number of input lines in the command history, which persists across runs.
 constexpr qsizetype kMaxHistory = 500;
 
 bool isKey(const QString& word) {
@@ -74,7 +74,7 @@ void ConsoleModel::add(Kind kind, const QString& text) {
 }
 
 bool ConsoleModel::containsSecret(const QString& line) {
-    // Quotes may stand anywhere in a word; without them no way of typing a key is missed.
+    // Quotes may appear anywhere in a token, so strip them to detect a key however it is typed.
     QString unquoted = line;
     unquoted.remove(QLatin1Char('"')).remove(QLatin1Char('\\'));
     const QStringList tokens = unquoted.simplified().split(QLatin1Char(' '), Qt::SkipEmptyParts);

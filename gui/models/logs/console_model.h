@@ -6,13 +6,13 @@
 
 namespace swimscope::gui {
 
-/// What could stand in a console line from character `from` on.
+/// Completion candidates for the part of a console line that starts at index `from`.
 struct ConsoleCompletion {
     qsizetype from = 0;
     QStringList candidates;
 };
 
-/// The console's lines: what was typed, what was answered. Bounded. Remembers typed lines.
+/// Bounded list of console input and output lines. Also stores the command history.
 class ConsoleModel final : public QAbstractListModel {
     Q_OBJECT
 
@@ -25,13 +25,15 @@ public:
     int rowCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
 
-    /// Of a typed line that holds a key only the fact is kept.
+    /// Appends `text`. An input line that contains a key is replaced by a placeholder and omitted
+    /// from the history.
     void add(Kind kind, const QString& text);
-    /// True for a line that names keys, or has a word that could be one (16, 24 or 32 bytes in
-    /// base64 or hex); asking for their list is none. Sees too much rather than too little.
+    /// Returns true if the line is a key command other than listing keys, or has a token that could
+    /// be a key (16, 24 or 32 bytes in base64 or hex). False positives are preferred to false
+    /// negatives.
     static bool containsSecret(const QString& line);
     void clear();
-    /// Typed lines, oldest first, without repeats in a row.
+    /// Returns the input lines, oldest first, without consecutive duplicates.
     QStringList history() const;
     void setHistory(const QStringList& lines);
 

@@ -12,10 +12,12 @@ namespace swimscope::gui {
 
 namespace {
 
-/// A line older than this takes no repetitions in, so that the log still tells when they came.
+/// Repetitions are not merged into a line older than this, so the log still shows when they
+/// occurred.
 constexpr qint64 kMergeWindowMs = 60000;
 
-/// News goes round in less; what the members say together later than this is another event.
+/// Upper bound for gossip propagation. The same state change reported later than this is a separate
+/// event.
 constexpr qint64 kDuplicateWindowMs = 30000;
 
 bool isWithinDuplicateWindow(qint64 loggedAt, const events::EventRecord& report) {
@@ -36,7 +38,8 @@ const char* severityName(EventLogModel::Severity severity) {
     return "error";
 }
 
-/// Simulated time is told in seconds, as `swimscope-node simulate` does.
+/// Returns the exported fields. Simulated time is exported in seconds, as in `swimscope-node
+/// simulate`.
 std::vector<ExportField<EventLine>> eventFields(bool simulated) {
     return {
         {"at",
@@ -109,7 +112,7 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
                                        : m_simulated            ? formatTime(line)
                                                                 : TextFormat::dateAndTime(line.at));
         case FilterRole:
-            // How often it came again is no part of what is searched.
+            // Exclude the repeat count from the filter text.
             return index.column() == Detail ? line.detail
                    : index.column() == Node ? line.members().value(0)
                                             : index.data();
@@ -152,7 +155,7 @@ QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int
     return {};
 }
 
-/// Of a simulation the seconds of its own time, which the lab's views show too.
+/// Formats the line's time. A simulation uses simulated seconds, like the lab views.
 QString EventLogModel::formatTime(const EventLine& line) const {
     return m_simulated ? TextFormat::seconds(line.instant)
                        : TextFormat::dayPrefix(line.at) +
@@ -203,7 +206,7 @@ void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
         (line->instant < report.instant ? late : lines).push_back(std::move(*line));
     }
     m_log->append(std::move(lines));
-    // What was only concluded later still stands where it happened.
+    // Changes that were detected late are inserted at the time when they happened.
     const auto isLater = [](const EventLine& a, const EventLine& b) {
         return a.instant > b.instant;
     };

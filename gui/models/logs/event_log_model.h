@@ -17,31 +17,31 @@ using ObserverNames = std::function<QString(events::ObserverId)>;
 template <typename Line>
 class FilteredLog;
 
-/// What happened, oldest first, bounded; the view follows the tail. Refused packets of one source
-/// and reason share a line for a minute, and further sources one line when they are many.
+/// Bounded table of events, oldest first. Rejected packets with the same source and reason are
+/// merged into one line per minute. When there are too many sources, the rest share a single line.
 class EventLogModel final : public QAbstractTableModel {
     Q_OBJECT
 
 public:
     enum Column { Time, Kind, Node, Detail, Source, ColumnCount };
     enum Severity { Info, Notice, Warning, Error };
-    /// What a line is about, to see only such lines. What belongs to no group shows under All.
+    /// Category by which lines can be filtered. Uncategorized lines appear only under All.
     enum Group { All, Members, Findings, Messages };
     enum Role {
         SeverityRole = Qt::UserRole + 1,
         NodeNameRole,
-        /// QStringList: whom the line is about; several where a finding has several culprits.
+        /// QStringList: the nodes that the line refers to. A finding can name several.
         MembersRole,
         TimeRole,
         StateRole,
         NumberRole,
         GroupRole,
-        /// QString: what a filter would say to find lines like this cell.
+        /// QString: filter text that matches lines similar to this cell.
         FilterRole
     };
     static constexpr int kMaxRows = 100000;
     static constexpr std::size_t kMaxBytes = 128u << 20;
-    /// Different refusals told apart within a minute.
+    /// Maximum number of distinct repeating lines, such as rejections, tracked within a minute.
     static constexpr std::size_t kMaxRepeatGroups = 50;
 
     explicit EventLogModel(QObject* parent = nullptr);
@@ -51,38 +51,42 @@ public:
     QVariant data(const QModelIndex& index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
-    /// Who tells, by number, when everybody does; without it only our own member is heard.
+    /// Sets the function that maps an observer ID to its name, for labs in which all nodes report
+    /// events.
     void setObserverNames(ObserverNames names);
     void apply(const std::vector<events::EventRecord>& reports);
     void clear();
-    /// Only rows that contain the text (any column, case-insensitive); empty shows all.
+    /// Shows only rows that contain `text` in any column, ignoring case. An empty string shows all
+    /// rows.
     void setFilter(const QString& text);
     void setGroup(Group group);
-    /// All texts anew, after the window's language has changed.
+    /// Rebuilds all text after the UI language has changed.
     void retranslate();
     int totalCount() const;
-    /// Older lines had to make room.
+    /// Returns true if old lines were dropped to stay within the size limits.
     bool hasDroppedLines() const;
-    /// The row of a line by its NumberRole, which it keeps for life; -1 when it is not shown.
+    /// Returns the row of the line with the given NumberRole value, which never changes, or -1 if
+    /// the line is not visible.
     int rowOf(quint64 number) const;
     ExportTable exportRows(const QList<int>& rows) const;
 
 private:
-    /// A line that takes in its repetitions.
+    /// Refers to a log line into which later repetitions are merged.
     struct RepeatGroup {
         std::uint64_t number = 0;
         qint64 since = 0;
-        /// Among the lines that came with it.
+        /// Index of the line within the batch in which it arrived.
         std::size_t batchIndex = 0;
     };
 
     bool matches(const EventLine& line) const;
     void reapplyFilter();
-    /// What our own member has told already, with more about it, is not told again.
+    /// Returns true if `line` is a state change that the local node has already logged in more
+    /// detail.
     bool isDuplicate(const events::EventRecord& report, const EventLine& line);
     QString formatTime(const EventLine& line) const;
-    /// True when an earlier line, in the log or in `coming`, took this one in; otherwise it is
-    /// `coming`'s next.
+    /// Merges `line` into an earlier line of the log or of `batch` and returns true. If it returns
+    /// false, the caller must append `line` to `batch`.
     bool mergeRepeated(EventLine& line, std::vector<EventLine>& batch);
     void emitLineChanged(std::uint64_t number);
     void handleViewpointChange(const events::ViewpointChanged& change,
@@ -90,17 +94,18 @@ private:
     QString reporterName(const events::EventRecord& report) const;
 
     std::unique_ptr<FilteredLog<EventLine>> m_log;
-    /// By source and detail.
+    /// Keyed by source and detail text.
     std::map<std::pair<QString, QString>, RepeatGroup> m_repeatGroups;
-    /// Lines in the log that took something in during this batch.
+    /// Numbers of existing lines whose repeat count changed during the current batch.
     std::set<std::uint64_t> m_updatedLines;
     QString m_filter;
     Group m_group = All;
-    /// When our own member told last that a node is in a state; milliseconds since the epoch.
+    /// Time at which the local node last reported each node and state, in milliseconds since the
+    /// epoch.
     std::map<std::pair<QString, swim::State>, qint64> m_localStateTimes;
     QString m_localName;
     ObserverNames m_observerNames;
-    /// A lab: its lines say who tells.
+    /// True in a lab, where each line names the node that reported it.
     bool m_inLab = false;
     bool m_simulated = false;
 };

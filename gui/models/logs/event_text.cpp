@@ -15,7 +15,7 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kEventPreviewChars = 120;
-/// More bytes than any preview shows.
+/// Payload bytes stored per line. This is more than any preview displays.
 constexpr std::size_t kMaxStoredPayloadBytes = 4 * kEventPreviewChars;
 
 void truncatePayload(base::Bytes& payload, std::size_t& omitted) {
@@ -62,8 +62,8 @@ QString text(const base::Endpoint& endpoint) {
     return TextFormat::text(endpoint.toString());
 }
 
-/// One overload per event; those without one have no line. It is one class because each kind of
-/// event needs its overload.
+/// Builds the log line for an event. Event types without a handle() overload produce no line. Kept
+/// as one class because each event type needs its own overload.
 class EventLineBuilder {
     Q_DECLARE_TR_FUNCTIONS(EventText)
 
@@ -115,7 +115,8 @@ private:
         return std::visit([&](const auto& inner) { return handle(inner); }, event);
     }
     bool handle(const poller::FetchFailed& event) {
-        // Whoever has left or died is asked to be sure, and its silence is no news.
+        // Nodes that left or died are polled only for confirmation, so a missing response is
+        // expected.
         if (event.presumedDown) {
             return false;
         }
@@ -258,7 +259,7 @@ private:
                                               .arg(TextFormat::number(event.score)));
     }
     bool handle(const swim::PushPullDone& event) {
-        // Who brings no member only reads our table, as often as it likes.
+        // A push/pull with an empty remote state is only a poll, and can be arbitrarily frequent.
         if (!event.initiated && !event.join && event.nodes == 0) {
             return false;
         }
@@ -323,7 +324,7 @@ private:
     }
     bool handle(const events::EndpointDiagnosed& event) {
         if (event.autoFixed) {
-            // A notice says it, and what is done about it.
+            // A separate notice reports the problem and the automatic correction.
             return false;
         }
         const diagnosis::EndpointDiagnosis& finding = *event.finding;
@@ -384,7 +385,7 @@ private:
                                                     : tr("heard from %1").arg(name);
     }
     QString localSource() const { return tr("own member"); }
-    /// Time until an instant, from this report on.
+    /// Formats the time from the current event until `deadline`.
     QString formatTimeUntil(base::Instant deadline) const {
         const auto wait =
             std::chrono::duration_cast<std::chrono::milliseconds>(deadline - m_record.instant);
@@ -396,7 +397,7 @@ private:
     EventLine m_line;
 };
 
-/// What is about a member is chosen together, and so is what applications say to each other.
+/// Returns the filter category of an event: membership, application messages, or none (All).
 EventLogModel::Group classifyEvent(const events::SessionEvent& event) {
     if (const auto* content = std::get_if<apps::AppEvent>(&event)) {
         return std::holds_alternative<apps::StatusChanged>(*content) ? EventLogModel::Members

@@ -9,47 +9,48 @@
 
 namespace swimscope::gui {
 
-/// A report as one line of the event log.
+/// One line of the event log.
 struct EventLine {
     /// Milliseconds since the epoch.
     qint64 at = 0;
     QString kind;
-    /// Several culprits of a finding stand side by side; empty when nobody is meant.
+    /// Node name, or a comma-separated list for a finding. Empty if the event concerns no node.
     QString node;
     QString detail;
     QString source;
     EventLogModel::Severity severity = EventLogModel::Info;
     EventLogModel::Group group = EventLogModel::All;
-    /// What the texts were made of, to say it in another language; without most of a payload.
+    /// The source event, kept for retranslation. Its payload is truncated.
     std::shared_ptr<const events::EventRecord> record;
-    /// Who tells it.
+    /// Name of the node that reported the event.
     QString reporter;
-    /// The source says so too.
+    /// True if `source` includes the reporter's name.
     bool showReporter = false;
     base::Instant instant{};
-    /// The state the node entered, when the event is about that.
+    /// The state that the node entered, if the event is a state change.
     std::optional<swim::State> state;
-    /// Peers decide how often this happens: lines of the same source and detail become one.
+    /// True for events whose rate peers control. Such lines are merged if source and detail are
+    /// equal.
     bool isMergeable = false;
     int repeatCount = 1;
-    /// When it happened last; milliseconds since the epoch.
+    /// Time of the last repetition, in milliseconds since the epoch.
     qint64 lastAt = 0;
 
-    /// About what the line takes in memory.
+    /// Returns the approximate size of the line in memory, in bytes.
     std::size_t memoryUsage() const;
-    /// Each by itself.
+    /// Returns the names in `node` as a list.
     QStringList members() const;
-    /// The detail, and how often it came when it came again.
+    /// Returns the detail text, followed by the repeat count if the event was repeated.
     QString detailWithCount() const;
-    /// The texts anew, in the window's language.
+    /// Rebuilds the text fields in the current UI language.
     void retranslate();
-    /// Stands for refusals that are too many to be told apart.
+    /// Turns this line into the catch-all line used when there are too many distinct rejections.
     void convertToOverflowLine();
 };
 
-/// `self` is the name of who tells, to tell what it saw from what it heard; with `showReporter` the
-/// source says it. Nothing for reports that are too many to read or shown elsewhere: answered
-/// probes, traffic, answers to commands.
+/// Converts an event to a log line. `reporter` is the reporting node's name, used to distinguish
+/// its own probes from gossip; `showReporter` adds it to the source column. Returns nullopt for
+/// events that are too frequent or shown elsewhere: successful probes, traffic and command replies.
 std::optional<EventLine> makeEventLine(const events::EventRecord& report, const QString& reporter,
                                        bool showReporter = false);
 

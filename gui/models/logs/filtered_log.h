@@ -10,15 +10,16 @@
 
 namespace swimscope::gui {
 
-/// The lines of a log, oldest first, bounded in number and in bytes, seen through a filter. A line
-/// has a number that it keeps for life; a row is its present place on the screen. Numbers grow
-/// along the log, with room between them for lines that come late. `Line` says its weight by
-/// `std::size_t bytes() const`.
+/// Filterable log storage, oldest line first, limited by line count and bytes. Each line has a
+/// permanent number, whereas its row is its current position in the filtered view. Numbers increase
+/// along the log, with gaps for lines that are inserted late. `Line` must provide `std::size_t
+/// bytes() const`.
 template <typename Line>
 class FilteredLog {
 public:
     using Predicate = std::function<bool(const Line&)>;
-    /// How a table model announces rows; first and last row of the range.
+    /// Callbacks through which the owning table model signals row changes. The arguments are the
+    /// first and last row.
     struct Hooks {
         std::function<void(int, int)> beginInsert;
         std::function<void()> endInsert;
@@ -30,12 +31,12 @@ public:
         : m_maxLines(maxLines), m_maxBytes(maxBytes), m_hooks(std::move(hooks)) {}
 
     int rowCount() const { return static_cast<int>(m_filter ? m_matching.size() : m_lines.size()); }
-    /// Lines kept, shown or not.
+    /// Returns the number of stored lines, including those hidden by the filter.
     std::size_t size() const { return m_lines.size(); }
     std::size_t bytes() const { return m_bytes; }
-    /// There were older lines, for which there is no room any more.
+    /// Returns true if old lines were dropped to stay within the limits.
     bool hasDroppedLines() const { return m_hasDroppedLines; }
-    /// The number that the line at this place of what is appended next gets.
+    /// Returns the number that the line at `index` of the next appended batch will get.
     std::uint64_t nextNumber(std::size_t index = 0) const { return m_nextNumber + index * kStep; }
     std::uint64_t numberAt(int row) const {
         const auto index = static_cast<std::size_t>(row);
@@ -45,13 +46,14 @@ public:
         const auto index = static_cast<std::size_t>(row);
         return m_lines[m_filter ? lowerBound(m_matching[index]) : index].line;
     }
-    /// Null when the line has been forgotten. Changing its weight is not noticed.
+    /// Returns the line with this number, or null if it was dropped. Size changes made through the
+    /// pointer are not tracked.
     Line* find(std::uint64_t number) {
         const std::size_t index = lowerBound(number);
         return hasNumberAt(index, number) ? &m_lines[index].line : nullptr;
     }
-    /// Changes every line, oldest first, and weighs it anew. What the filter shows stays as it was
-    /// until it is set again.
+    /// Applies `update` to every line, oldest first, and recomputes the total size. The filter is
+    /// not reevaluated until the next setFilter().
     template <typename Update>
     void updateAll(Update update) {
         m_bytes = 0;
@@ -60,7 +62,7 @@ public:
             m_bytes += entry.line.memoryUsage();
         }
     }
-    /// -1 when the filter hides the line or it has been forgotten.
+    /// Returns the row of a line, or -1 if it is filtered out or was dropped.
     int rowOf(std::uint64_t number) const {
         if (!m_filter) {
             const std::size_t index = lowerBound(number);
@@ -72,7 +74,7 @@ public:
                    : -1;
     }
 
-    /// At most one range of rows goes and one comes, however many lines these are.
+    /// Appends a batch of lines with at most one row removal and one row insertion.
     void append(std::vector<Line> lines) {
         dropOldest(countLinesToEvict(lines));
         trimOversizedBatch(lines);
@@ -81,8 +83,8 @@ public:
         insertAt(m_lines.size(), first, kStep, lines.begin(), lines.end());
     }
 
-    /// Takes in lines that are told late, in their order: each stands before the newest lines of
-    /// which `isLater(present, coming)` says so.
+    /// Inserts a sorted batch of late lines. Each goes before the trailing lines for which
+    /// `isLater(existing, incoming)` is true.
     template <typename IsLater>
     void insert(std::vector<Line> lines, IsLater isLater) {
         dropOldest(countLinesToEvict(lines));
@@ -103,7 +105,7 @@ public:
         }
     }
 
-    /// Forgets the newest lines as long as `goes` says so; their numbers are not given again.
+    /// Removes lines from the end while `shouldDrop` returns true. Their numbers are not reused.
     template <typename ShouldDrop>
     void dropNewest(ShouldDrop shouldDrop) {
         std::size_t retained = m_lines.size();
@@ -131,7 +133,8 @@ public:
         }
     }
 
-    /// An empty function shows everything. The caller resets its model around this.
+    /// Sets the filter; an empty function shows all lines. The caller must wrap this call in a
+    /// model reset.
     void setFilter(Predicate filter) {
         m_filter = std::move(filter);
         m_matching.clear();
@@ -142,7 +145,8 @@ public:
         }
     }
 
-    /// The caller resets its model around this. Numbers are not given twice.
+    /// Removes all lines without reusing their numbers. The caller must wrap this call in a model
+    /// reset.
     void clear() {
         m_lines.clear();
         m_matching.clear();
@@ -156,12 +160,13 @@ private:
         Line line;
     };
     using LineIterator = typename std::vector<Line>::iterator;
-    /// Between the numbers of lines that came in turn.
+    /// Gap between the numbers of consecutively appended lines.
     static constexpr std::uint64_t kStep = std::uint64_t(1) << 32;
-    /// Between those of late ones: they come in turn too, and the next needs room behind them.
+    /// Gap between the numbers of late lines. It is small so that further late lines fit after
+    /// them.
     static constexpr std::uint64_t kLateStep = std::uint64_t(1) << 16;
 
-    /// Of the first line with this number or a greater one.
+    /// Returns the index of the first line whose number is at least `number`.
     std::size_t lowerBound(std::uint64_t number) const {
         const auto found = std::lower_bound(
             m_lines.begin(), m_lines.end(), number,
@@ -172,7 +177,7 @@ private:
         return index < m_lines.size() && m_lines[index].number == number;
     }
 
-    /// Where there is no number left, the next place has to do.
+    /// Inserts lines at `index`, or at the next position that has enough unused line numbers.
     void insertBetween(std::size_t index, LineIterator begin, LineIterator end) {
         const auto parts = static_cast<std::uint64_t>(end - begin) + 1;
         for (; index < m_lines.size(); ++index) {
@@ -218,7 +223,7 @@ private:
         }
     }
 
-    /// How many of the present lines have to go before these come.
+    /// Returns how many existing lines must be dropped to make space for `incoming`.
     std::size_t countLinesToEvict(const std::vector<Line>& incoming) const {
         std::size_t bytes = m_bytes;
         for (const Line& line : incoming) {
@@ -234,8 +239,8 @@ private:
         return count;
     }
 
-    /// A batch may be more than the whole log holds; its oldest lines then come and go unseen. A
-    /// single line stays, whatever it weighs.
+    /// Drops the oldest lines of a batch that exceeds the log's capacity. The newest line is kept
+    /// regardless of its size.
     void trimOversizedBatch(std::vector<Line>& lines) {
         std::size_t bytes = m_bytes;
         std::size_t retained = 0;
@@ -277,9 +282,9 @@ private:
     const Hooks m_hooks;
     std::deque<Entry> m_lines;
     Predicate m_filter;
-    /// Numbers of the lines that pass the filter; used only while there is one.
+    /// Numbers of the lines that match the filter. Unused while no filter is set.
     std::deque<std::uint64_t> m_matching;
-    /// Below the first number there is room too.
+    /// Starts at kStep, so that late lines can be inserted before the first line.
     std::uint64_t m_nextNumber = kStep;
     std::size_t m_bytes = 0;
     bool m_hasDroppedLines = false;

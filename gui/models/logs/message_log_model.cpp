@@ -182,7 +182,7 @@ std::optional<MessageLogModel::Message> MessageLogModel::toMessage(
         report.observer != 0 && m_observerNames ? m_observerNames(report.observer) : QString();
     if (const auto* message = std::get_if<apps::AppMessage>(event)) {
         if (message->bytes.empty() && message->omitted == 0 && !message->hasEnvelope) {
-            // Nothing to read; the events count them.
+            // Empty messages have nothing to display. The event log counts them instead.
             return std::nullopt;
         }
         row.peer = message->sender.empty() ? TextFormat::text(message->from.toString())

@@ -15,9 +15,8 @@ namespace swimscope::gui {
 
 using ObserverNames = std::function<QString(events::ObserverId)>;
 
-/// Messages in and out, oldest first. The result of a sent message says what is known and nothing
-/// more: "sent, no receipt exists", "written to web-1 in 1.2 ms", "queued, retold 3 times", "not
-/// sent: ...".
+/// Table of sent and received messages, oldest first. The result column of a sent message shows
+/// only what is actually known, such as whether it was written, queued or not sent.
 class MessageLogModel final : public QAbstractTableModel {
     Q_OBJECT
 
@@ -28,19 +27,19 @@ public:
         OutgoingRole,
         FailedRole,
         ReliableRole,
-        /// QString: a member's name, or an address; empty for everyone.
+        /// QString: the peer's name or address. Empty for a broadcast.
         PeerRole,
-        /// QString: who got it, in a lab that everybody tells of.
+        /// QString: the receiving node, in a lab that shows events from all nodes.
         ReceiverRole,
         NumberRole,
-        /// Of a Serf user event; empty for other messages.
+        /// QString: the name of a Serf user event. Empty for other messages.
         EventNameRole,
-        /// Only the beginning of the payload was kept.
+        /// bool: the stored payload is truncated.
         TruncatedRole,
     };
     static constexpr int kMaxRows = 20000;
     static constexpr std::size_t kMaxBytes = 64u << 20;
-    /// More of one payload is not kept.
+    /// Longer payloads are truncated to this many bytes.
     static constexpr qsizetype kMaxPayload = 256 << 10;
 
     explicit MessageLogModel(QObject* parent = nullptr);
@@ -49,24 +48,26 @@ public:
     QVariant data(const QModelIndex& index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
-    /// A message of ours was submitted under `id`; outcomes with that id move its result.
-    /// `peer` empty is a broadcast.
+    /// Logs an outgoing message submitted as command `id`. Command results with that ID update the
+    /// row. An empty `peer` means a broadcast.
     void addSentMessage(swim::CommandId id, const QString& peer, bool reliable,
                         const QByteArray& payload, bool envelope = false);
-    /// A Serf user event of ours was submitted.
+    /// Logs an outgoing Serf user event submitted as command `id`.
     void addSentEvent(swim::CommandId id, const QString& name, const QByteArray& payload);
-    /// Who tells, by number, when everybody does; without it only our own member is heard.
+    /// Sets the function that maps an observer ID to its name, for labs in which all nodes report
+    /// events.
     void setObserverNames(ObserverNames names);
     void apply(const std::vector<events::EventRecord>& reports);
-    /// The session is gone: what has no outcome by now will never have one.
+    /// Marks the result of all pending messages as unknown. Call when the session ends.
     void abandonPending();
     void clear();
     void setFilter(const QString& text);
-    /// Older messages, ours too, had to make room.
+    /// Returns true if old messages, sent or received, were dropped to stay within the size limits.
     bool hasDroppedLines() const { return m_log.hasDroppedLines(); }
     int unreadCount() const;
     void markRead();
-    /// The row of a message by its NumberRole, which it keeps for life; -1 when it is not shown.
+    /// Returns the row of the message with the given NumberRole value, which never changes, or -1
+    /// if the message is not visible.
     int rowOf(quint64 number) const;
     ExportTable exportRows(const QList<int>& rows) const;
 
@@ -80,20 +81,21 @@ private:
         base::Instant instant{};
         bool outgoing = false;
         QString peer;
-        /// Who got it, in a lab that everybody tells of.
+        /// The receiving node, in a lab that shows events from all nodes.
         QString receiver;
         DeliveryKind delivery = DeliveryKind::Packet;
-        /// At most kMaxPayload bytes of `size`.
+        /// The first kMaxPayload bytes at most; `size` is the full length.
         QByteArray payload;
         qsizetype size = 0;
-        /// What a foreign message is, or the name of an event; in front of the preview.
+        /// Shown before the preview: the type of a third-party message, or the name of an event.
         QString title;
         QString result;
-        /// What the engine said of it, instead of `result` when it has said anything.
+        /// Result text from the engine. If not empty, it is shown instead of `result`.
         base::Phrase resultPhrase;
         bool failed = false;
 
-        /// `omitted` bytes were already left out on the way here.
+        /// Stores the payload. `omitted` is the number of bytes that were truncated before it
+        /// reached the model.
         void setPayload(base::BytesView data, std::size_t omitted = 0);
         std::size_t memoryUsage() const;
     };
@@ -102,7 +104,8 @@ private:
     std::optional<Message> toMessage(const events::EventRecord& report) const;
     void handleViewpointChange(const events::ViewpointChanged& change);
     static std::vector<ExportField<Message>> exportFields(bool simulated);
-    /// "n-02 → n-05" in a lab that everybody tells of.
+    /// Returns the Peer column's text, such as "n-02 → n-05" in a lab that shows events from all
+    /// nodes.
     QString peerText(const Message& message) const;
     QString displayText(const Message& message, int column) const;
     QString deliveryText(DeliveryKind delivery) const;
@@ -111,12 +114,12 @@ private:
     void emitRowChanged(std::uint64_t number);
 
     FilteredLog<Message> m_log;
-    /// Numbers of sent messages whose outcome is not final.
+    /// Log line numbers of sent messages that have no final result yet, by command ID.
     QHash<swim::CommandId, std::uint64_t> m_pending;
     QString m_filter;
     int m_unread = 0;
     ObserverNames m_observerNames;
-    /// A lab: messages of ours carry its time, which the last report told.
+    /// True in a lab, where sent messages are stamped with the lab time of the latest event.
     bool m_inLab = false;
     bool m_simulated = false;
     qint64 m_wall = 0;

@@ -13,10 +13,11 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Between two refreshes, at least; a refresh that took long is followed by a longer rest.
+/// Minimum interval between refreshes. A slow refresh extends it to kIdleToWorkRatio times its
+/// duration.
 constexpr int kMinRefreshIntervalMs = 100;
 constexpr int kIdleToWorkRatio = 9;
-/// The same for a lab, which has something new many times a second.
+/// Minimum interval between refreshes in a lab, which produces many frames per second.
 constexpr int kLabRefreshIntervalMs = 250;
 
 bool hasSameViews(const sim::LabFrame& a, const sim::LabFrame& b) {
@@ -29,7 +30,7 @@ bool hasSameViews(const sim::LabFrame& a, const sim::LabFrame& b) {
            std::equal(a.nodes.begin(), a.nodes.end(), b.nodes.begin(), b.nodes.end(), same);
 }
 
-/// A cell of the matrix.
+/// One cell of the matrix, prepared for export.
 struct ExportCell {
     const diagnosis::MemberStatus& member;
     const poller::MemberView& view;
@@ -38,7 +39,7 @@ struct ExportCell {
 };
 
 std::vector<ExportField<ExportCell>> cellExportFields(const WallClock& clock) {
-    /// Of what only a listed member has.
+    /// Wraps a getter for a field that exists only if the observer lists the node.
     const auto listed = [](auto read) {
         return [read](const ExportCell& b) {
             return b.cell.listed ? QVariant(read(b.cell)) : QVariant();
@@ -132,7 +133,7 @@ void MemberViewsModel::scheduleBuild(std::function<SnapshotPtr()> build, int del
 }
 
 void MemberViewsModel::clear() {
-    // What was digested for the last session is let go where it was made: it may be large.
+    // Free the previous session's data on the worker thread, because it may be large.
     m_runTask(
         [lab = std::exchange(m_labViews, std::make_shared<LabMemberViews>()),
          next = std::exchange(m_pending, {}),
@@ -179,7 +180,7 @@ void MemberViewsModel::refresh() {
                 std::max(work->next.delayMs, kIdleToWorkRatio * static_cast<int>(timer.elapsed()));
         },
         [this, work, session = m_session] {
-            // Another session began meanwhile.
+            // Discard the result if a new session has started in the meantime.
             if (session == m_session) {
                 setSnapshot(std::move(work->snapshot), work->next.delayMs);
             }
@@ -187,7 +188,7 @@ void MemberViewsModel::refresh() {
 }
 
 void MemberViewsModel::setSnapshot(SnapshotPtr snapshot, int delayMs) {
-    // The last to hold old tables pays for letting them go; that is not the window.
+    // Release the old snapshot on the worker thread, because freeing its member lists is slow.
     m_runTask([old = std::exchange(m_snapshot, std::move(snapshot))]() mutable { old.reset(); },
               [] {});
     m_building = false;
@@ -206,7 +207,7 @@ void MemberViewsModel::setDisagreementsOnly(bool only) {
 }
 
 int MemberViewsModel::rowCount() const {
-    // Disagreements come first, so that the filter is a shorter look at the same order.
+    // Disputed rows come first, so the filter only has to reduce the row count.
     return m_disagreementsOnly ? m_snapshot->disagreeingRows
                                : static_cast<int>(m_snapshot->rows.size());
 }
@@ -302,8 +303,9 @@ ViewCellDetails MemberViewsModel::cellDetails(int row, int column) const {
     return details;
 }
 
-/// An accuser's own words are heard before its table shows them; a table counts when it said
-/// otherwise before, or it was like that when we came.
+/// Finds the earliest report that the node is suspect or dead. Gossip usually arrives before a poll
+/// shows the change. A member list counts only if its entry has changed, since otherwise the state
+/// may predate monitoring.
 void MemberViewsModel::findFirstReport(std::size_t member, ViewCellDetails& details) const {
     std::optional<base::Instant> first;
     const auto consider = [&](const std::string& reporter, base::Instant at, bool viaGossip) {

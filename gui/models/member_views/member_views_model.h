@@ -20,7 +20,7 @@
 
 namespace swimscope::gui {
 
-/// All that is known about one cell of the matrix; times are milliseconds since the epoch.
+/// Details of one cell of the member view matrix. Times are in milliseconds since the epoch.
 struct ViewCellDetails {
     QString observer;
     QString node;
@@ -28,26 +28,27 @@ struct ViewCellDetails {
     bool isSelf = false;
     qint64 since = 0;
     qint64 answeredAt = 0;
-    /// What the node says of itself, when it was asked.
+    /// The node's entry in its own member list, if the node was polled.
     std::optional<diagnosis::ViewCell> selfReported;
-    /// Present witnesses that say what the verdict about the node says, of how many.
+    /// Number of responding observers that agree with the verdict, and the total number of
+    /// responding observers.
     int agreeing = 0;
     int observers = 0;
     diagnosis::NodeVerdict verdict;
-    /// Who was the first to hold the node suspect or dead; empty when nobody saw it happen.
+    /// First node to report this node as suspect or dead. Empty if the transition was not observed.
     QString firstReporter;
     qint64 firstReportAt = 0;
     bool firstReportViaGossip = false;
     QStringList suspectedBy;
-    /// Why rows or state of the observer's answer are missing; empty when it is whole.
+    /// Reason why the observer's response is incomplete. Empty if it is complete.
     QString partialReason;
 };
 
-/// Who believes what of whom, in the order of the screen: rows are observed members, disagreements
-/// first and then by island; columns are observers by island, those that differ from most first.
-/// The engine says what is so; whoever does the tasks puts it in order, the larger the cluster the
-/// rarer, and what the model does itself per digest does not grow with the cells. It is one class
-/// because rows, columns and cells change in one step between the signals of Qt's model interface.
+/// Model of the member view matrix. Rows are nodes, with disagreements first and then by partition
+/// group. Columns are observers by group, with those that differ most from the majority first.
+/// Sorting runs on the task executor, less often for larger clusters, so the work on the GUI thread
+/// does not depend on the number of cells. Kept as one class because rows, columns and cells must
+/// change in one step between model signals.
 class MemberViewsModel final : public QObject {
     Q_OBJECT
 
@@ -55,19 +56,19 @@ public:
     explicit MemberViewsModel(QObject* parent = nullptr);
     ~MemberViewsModel() override;
 
-    /// Who digests; without it the model does so itself, on the spot.
+    /// Sets the executor that builds snapshots. By default they are built synchronously.
     void setTaskExecutor(TaskExecutor executor) { m_runTask = std::move(executor); }
     void apply(const std::vector<events::EventRecord>& reports);
-    /// The same of a lab, whose nodes need not be asked; a picture in which nobody's belief is
-    /// another one changes nothing.
+    /// Updates the model from a lab frame. A frame with unchanged member views is ignored.
     void applyLab(const std::shared_ptr<const sim::LabFrame>& frame);
-    /// What is shown comes from a lab.
+    /// Returns true if the data comes from a lab.
     bool isFromLab() const { return m_snapshot->nodes > 0; }
-    /// Of a lab: only the part where somebody disagrees is shown, because of so many nodes.
+    /// Returns true if the lab has so many nodes that only the disputed ones are shown.
     bool isTruncated() const { return m_snapshot->isTruncated; }
     int labNodeCount() const { return static_cast<int>(m_snapshot->nodes); }
     void clear();
-    /// Has what was applied digested now and not when the timer says so, unless a digest is due.
+    /// Starts the pending snapshot build without waiting for the timer, unless a build is already
+    /// running.
     void refresh();
     void setDisagreementsOnly(bool only);
 
@@ -76,51 +77,52 @@ public:
     QString rowName(int row) const;
     QString columnName(int column) const;
     int rowOf(const QString& name) const;
-    /// Whether a table lists it, also where the filter hides it.
+    /// Returns true if any member list contains the node, even if the filter hides its row.
     bool containsNode(const QString& name) const;
     int columnOf(const QString& name) const;
     diagnosis::ViewCell cell(int row, int column) const;
-    /// Cheaper than cell(): nothing when the observer does not list the member.
+    /// Returns the observer's entry, or null if it does not list the node. Cheaper than cell().
     const poller::ViewRow* entry(int row, int column) const;
     bool isSelf(int row, int column) const;
-    /// The observer said otherwise in its table before.
+    /// Returns true if the entry differs from the observer's previous member list.
     bool hasChanged(int row, int column) const;
-    /// Rows or state of the column's observer are missing: "" or why.
+    /// Returns the reason why the observer's response is incomplete, or an empty string.
     QString partialReason(int column) const;
     bool isPartial(int column) const { return matrix().view(observerAt(column))->partial; }
-    /// The column's observer has fallen silent: what it said does not count any more.
+    /// Returns true if the column's observer has stopped responding, so its view no longer counts.
     bool isStale(int column) const { return !matrix().isResponding(observerAt(column)); }
-    /// What is concluded of the row's member.
+    /// Returns the aggregated status of the row's node.
     const diagnosis::MemberStatus& member(int row) const {
         return m_snapshot->status->members[nodeAt(row)];
     }
-    /// Milliseconds since the epoch at which the column's observer answered.
+    /// Returns the time of the observer's last response, in milliseconds since the epoch.
     qint64 answeredAt(int column) const;
-    /// What ages are counted to: the wall clock, and in a lab the time of its last answer, because
-    /// every answer is of the present there.
+    /// Returns the time from which ages are measured. This is `wall`, except in a lab, where all
+    /// views are current and the time of the latest one is used.
     qint64 referenceTime(qint64 wall) const;
     ViewCellDetails cellDetails(int row, int column) const;
-    /// Two or more; a whole cluster has none.
+    /// Returns the partition groups: two or more, or none if the cluster is not partitioned.
     const std::vector<PartitionBlock>& groups() const { return m_snapshot->groups; }
-    /// Rows below which everybody agrees.
+    /// Returns the number of leading rows on which observers disagree.
     int disagreeingRows() const { return m_snapshot->disagreeingRows; }
-    /// Cells that are not what most observers hold.
+    /// Returns the number of cells that differ from the majority state.
     qint64 disagreeingCells() const { return m_snapshot->disagreeingCells; }
-    /// As the headline counts them.
+    /// Returns the observer response counts, as used in the cluster headline.
     diagnosis::ResponseCount responseCounts() const {
         return diagnosis::countResponses(*m_snapshot->status);
     }
-    /// Of the last sweep.
+    /// Returns the progress of the latest poll round.
     const poller::PollProgress& pollProgress() const { return m_pollProgress; }
     bool hasCompletedPoll() const { return m_pollCompleted; }
-    /// A session that reads, and so can be asked to read again, has spoken.
+    /// Returns true once a poller event has arrived, which means that the session can poll on
+    /// request.
     bool isPolling() const { return m_polling; }
 
-    /// What every observer says about these members, cell by cell.
+    /// Exports the given rows, with one record per node and observer.
     ExportTable exportRows(const QList<int>& rows) const;
 
 Q_SIGNALS:
-    /// Order and cells may be others.
+    /// Emitted when the order or the contents of the cells may have changed.
     void changed();
     void pollProgressChanged();
     void pollingChanged();
@@ -128,7 +130,7 @@ Q_SIGNALS:
 private:
     using SnapshotPtr = std::shared_ptr<const MemberViewsSnapshot>;
 
-    /// Takes the place of what waits to be digested.
+    /// Schedules a snapshot build, replacing any pending one.
     void scheduleBuild(std::function<SnapshotPtr()> build, int delayMs);
     void setSnapshot(SnapshotPtr snapshot, int delayMs);
     const diagnosis::ViewMatrix& matrix() const { return m_snapshot->status->matrix; }
@@ -142,20 +144,20 @@ private:
     TaskExecutor m_runTask = runSynchronously;
     SnapshotPtr m_snapshot;
     struct PendingBuild {
-        /// On whatever thread does the tasks; null when nothing is new.
+        /// Runs on the executor's thread. Null if no build is pending.
         std::function<SnapshotPtr()> build;
-        /// Milliseconds until the digest after it, at least.
+        /// Minimum delay before the following build, in milliseconds.
         int delayMs = 0;
     };
     PendingBuild m_pending;
-    /// Only tasks touch what it holds.
+    /// Accessed only from background tasks.
     std::shared_ptr<LabMemberViews> m_labViews;
-    /// The last picture that was looked at.
+    /// Most recent lab frame for which a build was scheduled.
     std::shared_ptr<const sim::LabFrame> m_lastLabFrame;
-    /// What gossip has against members.
+    /// Suspicions received through gossip, by suspected node.
     std::map<std::string, std::vector<diagnosis::SuspicionRecord>, std::less<>> m_suspicions;
     QTimer m_timer;
-    /// Grows with every session, so that a task knows whether it comes too late.
+    /// Incremented for each session, so that results of an earlier session's tasks are discarded.
     int m_session = 0;
     bool m_building = false;
     bool m_disagreementsOnly = false;

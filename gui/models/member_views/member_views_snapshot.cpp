@@ -10,10 +10,9 @@ namespace swimscope::gui {
 
 namespace {
 
-/// What matters for who differs from whom: whoever holds a member for dead and whoever has
-/// forgotten it agree that it is gone.
+/// Coarse state used to compare observers. Dead, left and reaped entries all count as Down.
 enum class Liveness : std::size_t { Alive, Suspect, Down };
-/// How many there are on each.
+/// Number of observers for each Liveness value.
 using LivenessCounts = std::array<std::uint32_t, 3>;
 
 Liveness toLiveness(const poller::ViewRow* row) {
@@ -34,7 +33,7 @@ LivenessCounts countLiveness(const diagnosis::ViewMatrix& matrix, std::size_t me
     return counts;
 }
 
-/// A member that observers differ about.
+/// A node whose state or metadata differs between observers.
 struct DisputedNode {
     std::size_t member;
     Liveness majority;
@@ -56,7 +55,7 @@ std::vector<DisputedNode> findDisputedNodes(MemberViewsSnapshot& snapshot) {
     return disputed;
 }
 
-/// By observer: the number of members that it holds differently from most.
+/// Returns, for each observer, the number of nodes on which it differs from the majority.
 std::vector<std::size_t> countDisagreements(const diagnosis::ViewMatrix& matrix,
                                             const std::vector<DisputedNode>& disputed) {
     std::vector<std::size_t> disagreements(matrix.observers().size(), 0);
@@ -71,7 +70,8 @@ std::vector<std::size_t> countDisagreements(const diagnosis::ViewMatrix& matrix,
     return disagreements;
 }
 
-/// The number of its island by observer; who belongs to none stands behind them.
+/// Returns the partition group index of each observer. Observers in no group get the group count,
+/// so they sort last.
 std::vector<std::size_t> mapObserversToGroups(const diagnosis::ClusterStatus& status) {
     std::vector<std::size_t> groupIndices(status.matrix.observers().size(),
                                           status.partitions.size());
@@ -102,7 +102,7 @@ void arrangeColumns(MemberViewsSnapshot& snapshot, const std::vector<DisputedNod
     }
 }
 
-/// Contested members in the order of their own columns, so that islands lie on the diagonal.
+/// Orders disputed nodes like their own columns, so that partition groups lie on the diagonal.
 void arrangeRows(MemberViewsSnapshot& snapshot, const std::vector<DisputedNode>& disputed) {
     std::vector<bool> differs(snapshot.status->matrix.members().size(), false);
     for (const DisputedNode& node : disputed) {

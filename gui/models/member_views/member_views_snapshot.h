@@ -11,7 +11,8 @@
 
 namespace swimscope::gui {
 
-/// Observers that agree with each other: a range of columns, and the rows about themselves.
+/// The block of the member view matrix that belongs to one partition group: the columns of its
+/// observers and the rows about the same nodes.
 struct PartitionBlock {
     int firstColumn = 0;
     int columns = 0;
@@ -19,31 +20,32 @@ struct PartitionBlock {
     int rows = 0;
 };
 
-/// Who believes what of whom, in the order of the screen: rows that observers differ about come
-/// first, and so do the observers that differ from most. Immutable once made: one thread makes the
-/// next while another shows this one.
+/// The member view matrix in display order. Disputed rows come first, as do the observers that
+/// differ most from the majority. A snapshot is immutable, so a worker thread can build the next
+/// one while the GUI thread shows the current one.
 struct MemberViewsSnapshot {
     /// Never null.
     diagnosis::ClusterStatusRef status = std::make_shared<const diagnosis::ClusterStatus>();
-    /// Indices into the status's opinions: members, observers, and of each column the observer's
-    /// own row. Observers stand by island, and in both orders those of an island together.
+    /// Indices into the status's view matrix: the node of each row, the observer of each column,
+    /// and the node index of each column's observer. Rows and columns of one partition group are
+    /// adjacent.
     std::vector<std::size_t> rows;
     std::vector<std::size_t> columns;
     std::vector<std::optional<std::size_t>> columnRows;
-    /// Two or more; a whole cluster has none.
+    /// Partition groups: two or more, or empty if the cluster is not partitioned.
     std::vector<PartitionBlock> groups;
-    /// Rows below which everybody agrees.
+    /// Number of leading rows on which observers disagree.
     int disagreeingRows = 0;
-    /// Cells that are not what most observers hold.
+    /// Number of cells that differ from the majority state.
     std::int64_t disagreeingCells = 0;
-    /// Of a lab: how many nodes it has, and that they are too many for all to be shown.
+    /// Lab only: the total number of nodes, and whether there are too many to show them all.
     std::size_t nodes = 0;
     bool isTruncated = false;
     WallClock clock;
 };
 
-/// Puts a status in order. Costs a look at every cell of the rows that observers differ about: too
-/// much for the GUI thread with some thousand members.
+/// Sorts the rows and columns of `status` for display. This visits every cell of the disputed rows,
+/// which is too slow for the GUI thread with thousands of nodes.
 std::shared_ptr<MemberViewsSnapshot> buildMemberViewsSnapshot(diagnosis::ClusterStatusRef status,
                                                               const WallClock& clock);
 

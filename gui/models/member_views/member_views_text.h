@@ -7,24 +7,26 @@
 
 namespace swimscope::gui {
 
-/// Beliefs in words, translated.
+/// Translated text for the Member views page.
 class MemberViewsText {
     Q_DECLARE_TR_FUNCTIONS(MemberViewsText)
 
 public:
     static QString stateLabel(poller::ReportedState state);
-    /// "dead at incarnation 2", "does not list it".
+    /// Returns the state in a cell, such as "dead at incarnation 2" or "does not list it".
     static QString describeCell(const diagnosis::ViewCell& cell);
-    /// What the belief means and what becomes of it; empty when there is nothing to say.
+    /// Explains what the reported state means and what will happen next. May return an empty
+    /// string.
     static QString explainCell(const ViewCellDetails& details);
-    /// "web-1 first, by its own word, 14:06:20"; empty when nobody saw it happen.
+    /// Returns which node first reported the failure, how and when. Empty if the transition was not
+    /// observed.
     static QString describeFirstReport(const ViewCellDetails& details);
-    /// "22 of 22 answer, swept in 1.9 s".
+    /// Returns how many observers responded and how long the poll round took.
     static QString pollSummary(const diagnosis::ResponseCount& responses,
                                const poller::PollProgress& progress);
-    /// "seen live in the lab, 20 observers", and how much of it is shown.
+    /// Returns the number of observers in the lab, or a note that only part of the matrix is shown.
     static QString labSummary(const MemberViewsModel& model);
-    /// An age that fits over a narrow column: "1.8", "45", "12m", "3h".
+    /// Formats an age to fit above a narrow column: "1.8", "45", "12m", "3h".
     static QString formatShortAge(qint64 milliseconds);
 };
 

@@ -87,7 +87,7 @@ QString lastSeenToolTip(const Node& node, qint64) {
                          : NodeColumns::tr("Nothing of its own was heard yet");
 }
 
-/// Narrow; the tool tip has the words.
+/// Uses ">" to fit the narrow column. The tool tip explains it.
 QString ageText(const Node& node, qint64 now) {
     return (node.sinceIsUpperBound ? QStringLiteral("> ") : QString()) +
            TextFormat::duration(std::max<qint64>(0, now - node.since));
@@ -103,7 +103,8 @@ int flapCount(const Node& node) {
     return node.memberStatus ? static_cast<int>(node.memberStatus->flaps()) : 0;
 }
 
-/// What the product's own list of members says; empty where the metadata does not.
+/// Returns a field as the product's own member listing would show it, or an empty string if the
+/// metadata lacks it.
 template <std::string apps::MemberRole::*Part>
 QString roleText(const Node& node, qint64) {
     return node.memberStatus ? TextFormat::text((*node.memberStatus->role()).*Part) : QString();
@@ -113,7 +114,7 @@ QString makeEqualsTerm(const char* field, const QString& value) {
     return makeFilterTerm(QLatin1String(field), QStringLiteral(":"), value);
 }
 
-/// Cut and not rounded, or the cell's own node would not be among them.
+/// Rounds down, so that the term still matches the node from which the value came.
 QString makeAtLeastTerm(const char* field, std::optional<double> value) {
     return value ? makeFilterTerm(QLatin1String(field), QStringLiteral(">="),
                                   QString::number(std::floor(*value * 10) / 10, 'f',
@@ -121,7 +122,7 @@ QString makeAtLeastTerm(const char* field, std::optional<double> value) {
                  : QString();
 }
 
-/// These are read from the tags, and not always there.
+/// Role fields are derived from tags and may be missing, so the filter searches the tags.
 template <std::string apps::MemberRole::*Part>
 QString roleFilter(const Node& node, qint64 now) {
     return makeFilterTerm(QStringLiteral("tags"), QStringLiteral("~"), roleText<Part>(node, now));

@@ -7,39 +7,39 @@
 
 namespace swimscope::gui {
 
-/// All that there is to know of a column of the node table. A function that is left out does what
-/// its comment says. `now` is in milliseconds since the epoch.
+/// Definition of one node table column. Optional functions may be null. `now` is in milliseconds
+/// since the epoch.
 struct NodeColumn {
     using Text = QString (*)(const NodeRecord& record, qint64 now);
 
     NodeTableModel::Column column;
     QString (*title)();
-    /// The title.
+    /// Tool tip of the header. Defaults to the title.
     QString (*headerToolTip)() = nullptr;
-    /// Pixels at the design's body size; the last column stretches.
+    /// Width in pixels at the default font size. The last column stretches.
     int width;
-    /// At the right, or else at the left.
+    /// Numeric columns are right-aligned; others are left-aligned.
     bool isNumber = false;
-    /// The NodeStore::Field that it shows; none when it only ages.
+    /// The NodeStore::Field bit whose change highlights this column, or 0 for none.
     unsigned changeFlag = 0;
     Text text;
-    /// The text.
+    /// Tool tip of a cell. Defaults to `text`.
     Text toolTip = nullptr;
-    /// The text, for a screen reader.
+    /// Text for screen readers. Defaults to `text`.
     Text accessibleText = nullptr;
-    /// Smaller numbers first; else by the text, with the numbers in it as numbers.
+    /// Numeric sort key. If null, the column is sorted by `text` in natural order.
     double (*sortKey)(const NodeRecord& record) = nullptr;
-    /// What a filter says to find others like it; of what is measured, those that are no better.
-    /// Nothing.
+    /// Returns a filter term that matches similar nodes; for a measurement, nodes with the same or
+    /// a worse value. Null if the column cannot be filtered.
     Text filter = nullptr;
 };
 
-/// By NodeTableModel::Column.
+/// Returns the definition of a NodeTableModel::Column.
 const NodeColumn& nodeColumn(int column);
 
-/// One cell of the node table for a role of NodeTableModel, RecordRole aside.
+/// Returns a cell's data for any NodeTableModel role except RecordRole.
 QVariant nodeCellData(const NodeRecord& record, int column, int role, qint64 now);
-/// Title, alignment or explanation of a column.
+/// Returns a column's title, alignment or tool tip, depending on `role`.
 QVariant nodeHeaderData(int column, int role);
 
 }  // namespace swimscope::gui

@@ -8,11 +8,10 @@ namespace swimscope::gui {
 
 namespace {
 
-/// A cell made comparable once, before the sort compares it many times; small, since it is moved as
-/// often.
+/// Precomputed sort key of a row. It is kept small because sorting moves it often.
 struct Key {
     double number = 0;
-    /// Of the name among all names.
+    /// Position of the node's name in natural order.
     int rank = 0;
     int index = 0;
 };
@@ -57,7 +56,7 @@ int compareNatural(QStringView a, QStringView b) {
     }
     const qsizetype restA = a.size() - i;
     const qsizetype restB = b.size() - j;
-    // Names that differ only in case or leading zeros still need one order.
+    // Break ties between names that differ only in case or leading zeros.
     return restA != restB ? (restA < restB ? -1 : 1) : a.compare(b);
 }
 
@@ -73,7 +72,7 @@ int stateRank(MemberState state) {
             return 3;
         case MemberState::Alive:
             return 4;
-        // Nobody misses it.
+        // A graceful leave needs no attention, so it sorts last.
         case MemberState::Left:
             break;
     }

@@ -7,15 +7,17 @@
 
 namespace swimscope::gui {
 
-/// Less, equal or greater than 0; runs of digits compare as numbers, letters without case, so
-/// "web-2" stands before "web-10" and 10.0.0.9 before 10.0.0.10.
+/// Compares strings in natural order and returns a negative, zero or positive value. Digit runs
+/// compare as numbers and case is ignored, so "web-2" sorts before "web-10" and 10.0.0.9 before
+/// 10.0.0.10.
 int compareNatural(QStringView a, QStringView b);
 
-/// What deserves a look first: suspect 0, dead 1, disputed 2, unknown 3, left 4, alive 5.
+/// Returns the sort rank of a state, most urgent first: suspect, dead, disputed, unknown, alive,
+/// left.
 int stateRank(MemberState state);
 
-/// `indexes` of records in the order of a NodeTableModel column. Equal cells are ordered by name,
-/// ascending in both directions, so that the order never depends on what came before.
+/// Sorts record indexes by a NodeTableModel column. Ties are always broken by ascending name, so
+/// the result does not depend on the previous order.
 std::vector<int> sortNodes(const NodeStore& store, std::vector<int> indexes, int column,
                            Qt::SortOrder order);
 

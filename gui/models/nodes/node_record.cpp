@@ -8,7 +8,7 @@ namespace swimscope::gui {
 
 namespace {
 
-/// The smallest value that at least `share` of the sorted values do not exceed; nearest rank.
+/// Returns the given quantile (0-1) of the sorted values, using the nearest-rank method.
 double nearestRank(const std::vector<double>& sorted, double quantile) {
     const auto rank =
         static_cast<std::size_t>(std::ceil(quantile * static_cast<double>(sorted.size())));

@@ -13,15 +13,15 @@
 
 namespace swimscope::gui {
 
-/// One measured or missed ping.
+/// Result of one ping.
 struct RttSample {
     /// Milliseconds since the epoch.
     qint64 at = 0;
-    /// Milliseconds; negative is a ping without an answer.
+    /// Round-trip time in milliseconds; negative if the ping timed out.
     double rttMs = -1;
 };
 
-/// From `at` on the node was held to be this.
+/// A period in a node's state history, starting at `at`.
 struct StateSpan {
     qint64 at = 0;
     diagnosis::NodeVerdict verdict{diagnosis::Verdict::Alive};
@@ -30,71 +30,73 @@ struct StateSpan {
     MemberState state() const { return toMemberState(verdict); }
 };
 
-/// Somebody says that a node does not answer.
+/// A node that suspects another node or has declared it dead.
 struct Suspecter {
-    /// What its word is worth, the best first.
+    /// How the suspicion became known, most reliable source first.
     enum class Source {
-        Direct,      ///< it told us itself
-        Gossip,      ///< others gossip its word
-        MemberList,  ///< its table says so, whoever it has that from
-        SecondHand,  ///< it has that from another's table
+        Direct,      ///< Reported by the suspecter itself.
+        Gossip,      ///< Relayed by other nodes through gossip.
+        MemberList,  ///< Found in the suspecter's member list; origin unknown.
+        SecondHand,  ///< The suspecter learned it from another node's member list.
     };
     QString name;
     Source source = Source::Gossip;
-    /// It declared the node dead, not only suspects it.
+    /// True if it declared the node dead rather than only suspecting it.
     bool declaredDead = false;
 
     bool operator==(const Suspecter&) const = default;
 };
 
-/// Statistics of a node's answered pings; everything in milliseconds.
+/// Ping statistics of a node. Times are in milliseconds and cover successful pings only.
 struct RttSummary {
     std::size_t samples = 0;
-    /// Nothing while no ping was answered.
+    /// Unset if no ping has succeeded.
     std::optional<double> min;
     std::optional<double> median;
     std::optional<double> p99;
-    /// As NodeRecord::lossPercent().
+    /// See NodeRecord::lossPercent().
     std::optional<double> lossPercent;
 };
 
-/// Everything the window knows of one node, kept after it died or left.
+/// All data that the GUI has about one node. The record remains after the node dies or leaves.
 struct NodeRecord {
-    /// TextFormat::nodeName() of the name on the wire.
+    /// Display name: the wire name escaped by TextFormat::nodeName().
     QString name;
     QString address;
     diagnosis::NodeVerdict verdict{diagnosis::Verdict::Alive};
     bool isLocal = false;
-    /// A node of the embedded demo; `running` says whether it is up.
+    /// True for a node of the embedded demo cluster; `running` is true while that node is up.
     bool demo = false;
     bool running = true;
     std::uint32_t incarnation = 0;
-    /// Milliseconds since the epoch. `sinceIsUpperBound` when it was so already as we first could
-    /// see it.
+    /// Start of the current state, in milliseconds since the epoch. It is only an upper bound if
+    /// the node was already in this state when first seen.
     qint64 since = 0;
     bool sinceIsUpperBound = false;
     qint64 firstSeen = 0;
     base::Bytes meta;
-    /// What `meta` says, and its places in the rings of Loki and the like.
+    /// Tags parsed from `meta`, plus hash ring membership for products such as Loki.
     apps::Tags tags;
     swim::Versions versions;
-    /// Who suspects it or declared it dead, first hand first; at most kMaxAccusers are named.
+    /// Nodes that suspect this node or declared it dead, most reliable source first. At most
+    /// kMaxSuspecters are stored.
     std::vector<Suspecter> suspectedBy;
     int suspecterCount = 0;
-    /// When a suspicion of our own member ends in death (ms since the epoch).
+    /// Time at which the local node's suspicion timer expires, in milliseconds since the epoch.
     std::optional<qint64> suspicionDeadline;
-    /// The last thing that proved that it lives: an ack, its table, its pulse (ms since the epoch).
+    /// Time of the last sign of life (an ack, a member list or a reverse probe), in milliseconds
+    /// since the epoch.
     std::optional<qint64> lastSeen;
-    /// Serf's word for it, when the cluster speaks Serf: alive, leaving, left, failed.
+    /// Member status in a Serf cluster: alive, leaving, left or failed.
     QString serfStatus;
-    /// What the engine concluded of it; null in a lab, where the viewpoint's own word counts.
+    /// Status from the diagnosis engine. Unset in a lab, where the viewpoint's own state is shown.
     std::optional<diagnosis::MemberStatus> memberStatus;
-    /// Told by a session that only reads.
+    /// True if the record comes from a session in Observe mode.
     bool isPolled = false;
-    /// Since when nobody lists it any more (ms since the epoch).
+    /// Time since which no member list contains the node, in milliseconds since the epoch.
     std::optional<qint64> reapedAt;
     bool reapedAtIsUpperBound = false;
-    /// Not known any more: the row goes when this change is shown.
+    /// True if the node is no longer known. Its row is removed when the model applies the change.
     bool pendingRemoval = false;
     /// At most kMaxRttSamples, oldest first.
     std::vector<RttSample> rtt;
@@ -106,8 +108,9 @@ struct NodeRecord {
     static constexpr std::size_t kMaxStateSpans = 200;
 
     MemberState state() const { return toMemberState(verdict); }
-    /// Present witnesses that say what the verdict says, of how many; 0 of 0 when there are none,
-    /// and once we have left, since nobody was asked about that.
+    /// Number of responding observers that agree with the verdict, and their total number. Both are
+    /// 0 if there are no observers, or if the local node has just left and no poll has confirmed
+    /// that.
     int agreeingCount() const {
         return hasCurrentVerdict() ? static_cast<int>(memberStatus->agreeing()) : 0;
     }
@@ -115,34 +118,39 @@ struct NodeRecord {
         return hasCurrentVerdict() ? static_cast<int>(memberStatus->voters()) : 0;
     }
     bool isAcknowledged() const { return memberStatus && memberStatus->acknowledged(); }
-    /// Observers differ about it.
+    /// Returns true if some observers disagree with the verdict.
     bool hasDisagreement() const { return agreeingCount() < observerCount(); }
-    /// Share of the observers that hold the state shown, 0..100; nothing without observers.
+    /// Returns the percentage of observers (0-100) that report the displayed state, or nullopt if
+    /// there are none.
     std::optional<double> agreementPercent() const;
     QStringList suspecterNames() const;
-    /// Only an application's list names it: no table has a record of it.
+    /// Returns true if only the application's member listing names the node, and no memberlist
+    /// entry exists for it.
     bool isListedOnlyByApp() const { return memberStatus && !memberStatus->hasRecord(); }
-    /// What was concluded is about the state that is shown; of our own leaving we know first.
+    /// Returns true if `memberStatus` describes the displayed state. It lags behind just after the
+    /// local node has left.
     bool hasCurrentVerdict() const {
         const bool justLeft = isLocal && state() == MemberState::Left;
         return memberStatus && !(justLeft && memberStatus->verdict() != diagnosis::Verdict::Left);
     }
     RttSummary rttSummary() const;
-    /// The newest answered one, milliseconds.
+    /// Returns the round-trip time of the last successful ping, in milliseconds.
     std::optional<double> lastRtt() const;
-    /// The same, or nothing once three pings in a row had no answer.
+    /// Returns lastRtt(), or nullopt if the last three pings all timed out.
     std::optional<double> currentRtt() const;
-    /// Share of pings without an answer, 0..100; nothing before enough pings.
+    /// Returns the percentage of pings that timed out (0-100), or nullopt if there are too few
+    /// samples.
     std::optional<double> lossPercent() const;
 
-    /// Keeps the best word of each accuser, the better hands first.
+    /// Adds or updates a suspecter, keeping its most reliable source. The list stays sorted by
+    /// source.
     void addSuspecter(Suspecter suspecter);
     void clearSuspecters();
     void addSample(RttSample sample);
     void addSpan(StateSpan span);
-    /// What was known of it from `at` on is not so (ms since the epoch).
+    /// Discards everything recorded at or after `at` (milliseconds since the epoch).
     void rewindTo(qint64 at);
-    /// Another observer's eyes: what only the former one could know goes.
+    /// Clears the data that is specific to the previous viewpoint.
     void clearViewpointData();
 };
 

@@ -71,7 +71,7 @@ const std::vector<int>& NodeStore::nameRanks() const {
         return m_nameRanks;
     }
     const auto before = [this](int a, int b) { return compareNatural(at(a).name, at(b).name) < 0; };
-    // Records only ever come behind the others: those that have a rank are in order already.
+    // Records are only appended, so those that already have a rank need no sorting.
     std::vector<int> order(m_records.size());
     const auto firstNew = order.begin() + static_cast<std::ptrdiff_t>(m_nameRanks.size());
     for (std::size_t i = 0; i < m_nameRanks.size(); ++i) {
@@ -160,7 +160,7 @@ void NodeStore::handle(const events::EventRecord& report, const events::SessionS
     }
     if (NodeRecord* record = findForUpdate(event.name);
         record && record->state() == MemberState::Left) {
-        // An earlier node of ours has left under this name, and this one runs.
+        // An earlier local node left under this name, but the new one is running.
         setVerdict(*record, stateToVerdict(swim::State::Alive), wallTime(report));
     }
 }
@@ -222,7 +222,8 @@ void NodeStore::handle(const events::EventRecord& report, const events::MemberLi
             continue;
         }
         if (viewpointChanged) {
-            // What the table does not hold after a turn was never there.
+            // After a viewpoint change, an unlisted node is unknown to the viewpoint rather than
+            // reaped.
             markForRemoval(i);
         } else if (!record.reapedAt) {
             record.reapedAt = wallTime(report);
@@ -307,7 +308,7 @@ void NodeStore::addSample(const std::string& node, qint64 at, std::optional<base
     const auto before = record->currentRtt();
     record->addSample({at, rtt});
     const auto now = record->currentRtt();
-    // What rounds to the same text has not changed for whoever reads it.
+    // Highlight the cell only if the rounded value changes.
     if (before && (!now || qRound(*before * 10) != qRound(*now * 10))) {
         markChanged(*record, Rtt);
     }
@@ -390,7 +391,8 @@ void NodeStore::copyMemberFields(NodeRecord& record, const swim::Member& member)
     }
 }
 
-/// Of Loki and the like the rings say what others say in their metadata.
+/// Products such as Loki publish their properties in hash rings instead of node metadata, so ring
+/// data is merged into the tags.
 void NodeStore::updateTags(NodeRecord& record) {
     record.tags = apps::readTags(record.meta);
     if (record.memberStatus) {
@@ -421,7 +423,7 @@ void NodeStore::applyMemberState(const events::EventRecord& report, const swim::
     if (member.state != swim::State::Suspect) {
         record->suspicionDeadline.reset();
     }
-    // Of everybody else the record of the cluster knows more.
+    // The cluster status takes precedence, except for the local node's own leave.
     const bool localNodeLeft = record->isLocal && member.state == swim::State::Left;
     m_hasLeft = m_hasLeft || localNodeLeft;
     if (hasClusterStatus() && !localNodeLeft) {
@@ -433,7 +435,8 @@ void NodeStore::applyMemberState(const events::EventRecord& report, const swim::
     setVerdict(*record, stateToVerdict(member.state), wallTime(report));
 }
 
-/// Our own member's probes are first hand; the others' word came by gossip.
+/// Records a suspecter when there is no cluster status. The local node is a direct source; all
+/// others are known through gossip.
 void NodeStore::addSuspecter(NodeRecord& record, const std::string& from, bool dead) {
     if (!hasClusterStatus() && !from.empty()) {
         const QString suspecter = TextFormat::nodeName(from);
@@ -461,8 +464,8 @@ void NodeStore::handle(const events::EventRecord& report, const poller::PollerEv
     }
 }
 
-/// Both lists are in the order of names, and who has not changed is the same object: the cost is
-/// that of the changes, and of one walk.
+/// Merges the new status with the previous one in a single pass. Both member lists are sorted by
+/// name, and unchanged members share the same object, so they are skipped cheaply.
 void NodeStore::handle(const events::EventRecord&, const events::StatusUpdated& event) {
     const diagnosis::ClusterStatusRef before = std::exchange(m_status, event.status);
     const std::vector<int> recordIndices = std::exchange(m_recordIndices, {});
@@ -483,7 +486,8 @@ void NodeStore::handle(const events::EventRecord&, const events::StatusUpdated& 
         NodeRecord& record =
             findOrCreate(status.name(), status.nodeVerdict(), toWallTime(status.since()));
         m_recordIndices.push_back(static_cast<int>(&record - m_records.data()));
-        // Our own node knows best whether it has left; others may still remember an earlier one.
+        // The local node is authoritative about its own leave. Peers may still list an earlier
+        // instance as left.
         if (!record.isLocal || (!m_hasLeft && status.verdict() != diagnosis::Verdict::Left)) {
             applyStatus(record, status);
         }
@@ -536,7 +540,7 @@ void NodeStore::applyStatus(NodeRecord& record, const diagnosis::MemberStatus& s
         const qint64 at = toWallTime(*status.lastResponse());
         record.lastSeen = std::max(record.lastSeen.value_or(at), at);
     }
-    // A further observer that says the same is no news.
+    // Highlight only if the number of dissenting observers changes.
     if (before && before->voters() - before->agreeing() != status.voters() - status.agreeing()) {
         markChanged(record, Agreement);
     }
@@ -565,7 +569,8 @@ void NodeStore::handle(const events::EventRecord&, const diagnosis::SuspectedNod
     }
 }
 
-/// Gossip tells who said it and how, the tables who holds it now.
+/// Rebuilds the list of suspecters. Gossip identifies the nodes that raised a suspicion, and the
+/// member lists identify those that currently report it.
 void NodeStore::updateSuspecters(NodeRecord& record) {
     const diagnosis::MemberStatus& status = *record.memberStatus;
     const int before = record.suspecterCount;

@@ -15,16 +15,16 @@
 
 namespace swimscope::gui {
 
-/// Milliseconds since the epoch at which a report was made.
+/// Returns the wall-clock time of an event, in milliseconds since the epoch.
 qint64 wallTime(const events::EventRecord& report);
 
-/// The records behind the node table: reports in, changed records out. What a member is comes from
-/// the engine's conclusions. A lab has none: there the events of the node it is seen through count.
-/// What only our own member knows (round trips, when a suspicion ends) comes from its events. It is
-/// one class because a record has one owner, whatever kind of report changes it.
+/// Stores the records behind the node table, applies events to them and tracks what changed. Node
+/// states come from the engine's status updates. A lab has none, so the viewpoint node's events are
+/// used instead. Round-trip times and suspicion deadlines come from the local node's events. Kept
+/// as one class because each record needs a single owner, whichever kind of event changes it.
 class NodeStore {
 public:
-    /// Bits for values that a person may want to see changing.
+    /// Flags for the fields whose changes are highlighted in the table.
     enum Field : unsigned {
         State = 1,
         Address = 2,
@@ -35,56 +35,57 @@ public:
         Suspicion = 64
     };
     struct Changes {
-        /// Indexes of changed and new records, ascending, each once.
+        /// Indexes of changed and new records, ascending and without duplicates.
         std::vector<int> touched;
-        /// A state, or whether a record exists or is forgotten, changed.
+        /// A node's state changed, or a node was added or reaped.
         bool statesChanged = false;
         bool rttsChanged = false;
-        /// Some records are gone.
+        /// Some records are marked for removal.
         bool pendingRemovals = false;
-        /// Somebody answers us again, or nobody does any more: every row shows it.
+        /// The connection was lost or restored, which affects every row.
         bool connectionChanged = false;
-        /// Bits of Value by index, for records that were there before.
+        /// Changed Field bits of existing records, by record index.
         QHash<int, unsigned> changedFields;
     };
 
     void apply(const events::EventRecord& report);
-    /// What happened since the last call.
+    /// Returns the changes since the last call and resets them.
     Changes takeChanges();
 
-    /// Whose table it is; empty from everybody's view.
+    /// Returns the name of the local node or the lab viewpoint. Empty if there is neither.
     const QString& localName() const { return m_localName; }
-    /// A session that only reads has no node, and a member may have no name.
+    /// Always false without a local node (Observe mode), even for a node with an empty name.
     bool isLocalName(const QString& name) const {
         return !m_localName.isEmpty() && name == m_localName;
     }
     int size() const { return static_cast<int>(m_records.size()); }
     const NodeRecord& at(int index) const { return m_records[static_cast<std::size_t>(index)]; }
-    /// -1 when the name is unknown.
+    /// Returns the index of the record, or -1 if the name is unknown.
     int find(const QString& name) const { return m_index.value(name, -1); }
-    /// Of a watching session: each observer's word about the node, those that differ from most
+    /// Returns the state that each polled observer reports for the node, with dissenting observers
     /// first.
     std::vector<ReportedStateRow> reportedStates(const QString& name) const;
-    /// The place of each record's name among all names in natural order, by index. Worked out when
-    /// records came or went.
+    /// Returns each record's rank in natural name order, by record index. Recomputed lazily after
+    /// records are added or removed.
     const std::vector<int>& nameRanks() const;
-    /// Latest time any report named, of a lab that was turned back the time it stands at;
-    /// milliseconds since the epoch.
+    /// Returns the latest event time in milliseconds since the epoch. After a lab is rewound, this
+    /// is the time that it was rewound to.
     qint64 now() const { return m_now; }
-    /// The time of an instant on the clock of the reports; milliseconds since the epoch, 0 before
-    /// the first report.
+    /// Converts a monotonic instant to milliseconds since the epoch. Returns 0 before the first
+    /// event.
     qint64 toWallTime(base::Instant instant) const;
-    /// Since when nobody answers us, milliseconds since the epoch.
+    /// Returns the time since which no node has responded, in milliseconds since the epoch.
     std::optional<qint64> connectionLostSince() const { return m_connectionLostSince; }
-    /// The engine concludes what members are, and bounds how many there are.
+    /// Returns true if the engine supplies the cluster status. The engine then also limits the
+    /// number of nodes.
     bool hasClusterStatus() const { return m_status != nullptr; }
 
-    /// Marks the records that are gone.
+    /// Returns a mask of the records that are marked for removal.
     std::vector<bool> pendingRemovals() const;
-    /// Marks this many forgotten members, beginning with those that are forgotten the longest.
+    /// Returns a mask of the `count` records that were reaped first.
     std::vector<bool> oldestReaped(int count) const;
-    /// Drops the records at the marked indexes. Returns the new index of every old record, -1 for
-    /// those that are gone.
+    /// Removes the marked records. Returns the new index for each old index, or -1 for a removed
+    /// record.
     std::vector<int> remove(const std::vector<bool>& marked);
     void clear();
 
@@ -122,17 +123,18 @@ private:
     void updateLastSeen(const std::string& node, qint64 at);
 
     void addSample(const std::string& node, qint64 at, std::optional<base::Duration> rtt);
-    /// `judgement` and `at` are those of a new record.
+    /// Returns the record with this name. `verdict` and `at` initialize it if it has to be created.
     NodeRecord& findOrCreate(std::string_view name, const diagnosis::NodeVerdict& verdict,
                              qint64 at);
-    /// Null when the name is unknown.
+    /// Returns the record and marks it as touched, or returns null if the name is unknown.
     NodeRecord* findForUpdate(std::string_view name);
-    /// The record that an event of the viewpoint is about, with what it says of the member; null
-    /// when only the engine may say who there is.
+    /// Creates or updates the record from a viewpoint event. If the engine supplies the cluster
+    /// status, only looks up the record and may return null.
     NodeRecord* upsertMember(const swim::Member& member, qint64 at);
     void copyMemberFields(NodeRecord& record, const swim::Member& member);
     void setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& verdict, qint64 at);
-    /// The viewpoint's word, which counts where the engine concludes nothing.
+    /// Applies the state reported by the viewpoint node. It takes effect only if the engine
+    /// supplies no cluster status, or if the local node has left.
     void applyMemberState(const events::EventRecord& report, const swim::Member& member);
     void addSuspecter(NodeRecord& record, const std::string& from, bool dead);
     void applySuspicion(const events::EventRecord& report, const swim::Member& member,
@@ -141,25 +143,25 @@ private:
     void markChanged(const NodeRecord& record, Field field);
 
     std::vector<NodeRecord> m_records;
-    /// By NodeRecord::name, which differs wherever the names on the wire differ.
+    /// Record index by NodeRecord::name, which is unique for each wire name.
     QHash<QString, int> m_index;
     mutable std::vector<int> m_nameRanks;
     std::vector<bool> m_touchedFlags;
     Changes m_changes;
     QString m_localName;
     bool m_isRefused = false;
-    /// Our node has said goodbye.
+    /// True after the local node has left gracefully.
     bool m_hasLeft = false;
-    /// The table that comes next tells everything there is.
+    /// True after a viewpoint change. The next member listing then replaces all records.
     bool m_viewpointChanged = false;
-    /// Demo nodes and whether they run, also those our member has not met yet.
+    /// Running state of each demo node, including those that the local node has not discovered yet.
     QHash<QString, bool> m_demo;
-    /// Its members are compared with the next ones by pointer.
+    /// Latest status. Its members are compared by pointer with those of the next one.
     diagnosis::ClusterStatusRef m_status;
-    /// By member of m_status: the index of its record, -1 when the record was removed.
+    /// Record index for each member of m_status, or -1 if the record was removed.
     std::vector<int> m_recordIndices;
     std::optional<qint64> m_connectionLostSince;
-    /// What gossip has against members.
+    /// Suspicions received through gossip, by suspected node.
     std::map<std::string, std::vector<diagnosis::SuspicionRecord>, std::less<>> m_suspicions;
     WallClock m_clock;
     qint64 m_now = 0;

@@ -13,11 +13,11 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Newest samples of each node that take part in the shared scale of the sparklines.
+/// Maximum number of recent samples per node used to compute the sparkline scale.
 constexpr std::size_t kScaleSamples = 60;
-/// Samples looked at in all, so that 10,000 nodes cost no more than a few hundred.
+/// Maximum total number of samples, so that 10,000 nodes cost no more than a few hundred.
 constexpr std::size_t kScaleBudget = 20000;
-/// Nodes looked at for words that complete a filter, and values offered of one tag.
+/// Maximum number of nodes scanned for filter completions, and of values offered per tag.
 constexpr int kVocabularyNodes = 2000;
 constexpr qsizetype kVocabularyValues = 200;
 

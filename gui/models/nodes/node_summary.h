@@ -8,16 +8,16 @@
 
 namespace swimscope::gui {
 
-/// Names, tags and their values for completion; a few hundred of each at most.
+/// Collects a bounded sample of node names, tags and tag values for filter completion.
 FilterVocabulary collectVocabulary(const NodeStore& store);
 
-/// A filter that ends with the beginning of a field and matches nobody is one that is still being
-/// typed: how it may go on. Empty for every other.
+/// Returns a completion hint if the filter ends with a partial field name and matches no node,
+/// which suggests that the user is still typing. Otherwise returns an empty string.
 QString fieldHint(const NodeStore& store, const QString& text, const NodeFilter& filter);
 
-/// The scale that all sparklines share, in milliseconds: the 99th percentile of what was measured
-/// lately, and never less than twice the median, so that a calm node is a flat low line. Nothing
-/// before the first answer.
+/// Returns the common scale of all sparklines in milliseconds, or nullopt if there are no samples.
+/// The scale is the 99th percentile of recent round-trip times, but at least twice the median, so
+/// that a stable node appears as a low, flat line.
 std::optional<double> computeSparklineScale(const NodeStore& store);
 
 }  // namespace swimscope::gui

@@ -142,11 +142,11 @@ void NodeTableModel::tick(qint64 now) {
         setRows(sorted(m_order));
     }
     if (m_filter.isTimeDependent()) {
-        // Whoever was not heard for some time comes to match, or does not any more.
+        // A filter on the last-seen time can start or stop matching as time passes.
         setRows(m_frozen ? visibleRecords(allRecords()) : sorted(matchingRecords()));
     }
     if (!m_order.empty()) {
-        // The two that age stand side by side; nothing else is painted again.
+        // Repaint only the two time columns, which are adjacent.
         const int last = rowCount() - 1;
         Q_EMIT dataChanged(index(0, TimeInState), index(last, LastSeen),
                            {Qt::DisplayRole, Qt::ToolTipRole, Qt::AccessibleTextRole});
@@ -233,7 +233,7 @@ void NodeTableModel::flush() {
     if (changes.connectionChanged && !m_order.empty()) {
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
     }
-    // By name, because a slot may lead to another change of the records.
+    // Collect names rather than indexes, because a slot may modify the records.
     QStringList names;
     for (const int record : changes.touched) {
         names.append(m_store.at(record).name);
@@ -244,8 +244,8 @@ void NodeTableModel::flush() {
         recount();
         Q_EMIT countsChanged();
     }
-    // Peers of a lab invent names for nothing, and what is left of them must not pile up. A quarter
-    // goes at once, or every further one would walk the whole table.
+    // External lab nodes can create any number of names, so limit the reaped records. Removing a
+    // quarter at once avoids a full table scan for each new one.
     if (m_counts.reaped > kMaxReaped && !m_store.hasClusterStatus()) {
         remove(m_store.oldestReaped(m_counts.reaped - kMaxReaped * 3 / 4));
     }

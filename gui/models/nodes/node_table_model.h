@@ -15,10 +15,10 @@
 
 namespace swimscope::gui {
 
-/// The members of the cluster as rows, in its own order: sorted and filtered by an index of its
-/// own, because proxies stall at tens of thousands of rows. Told by the bridge, never asks. Default
-/// order: who is in doubt or dead first, who has left last, then by name. It is one class because
-/// rows, order and filter change in one step between the signals of Qt's model interface.
+/// Table model of the cluster's nodes. It sorts and filters with its own index, because proxy
+/// models stall at tens of thousands of rows. The bridge pushes events to it. By default, suspect
+/// and dead nodes come first and nodes that left come last, with ties sorted by name. Kept as one
+/// class because rows, order and filter must change in one step between model signals.
 class NodeTableModel final : public QAbstractTableModel {
     Q_OBJECT
 
@@ -27,14 +27,14 @@ public:
         StateColumn,
         Name,
         Address,
-        Type,  ///< this and the next three are what `consul members` shows
+        Type,  ///< Type to Segment mirror `consul members`.
         Build,
         Datacenter,
         Segment,
         Rtt,
         Loss,
-        Agreement,    ///< observers that hold the state shown
-        SuspectedBy,  ///< who suspects it or declared it dead
+        Agreement,    ///< Observers that report the displayed state.
+        SuspectedBy,  ///< Nodes that suspect it or declared it dead.
         TimeInState,
         LastSeen,
         Flaps,
@@ -43,19 +43,19 @@ public:
         ColumnCount
     };
     enum Role {
-        /// int of MemberState.
+        /// int: a MemberState value.
         StateRole = Qt::UserRole + 1,
         NodeNameRole,
         /// const NodeRecord* as void*; valid until the next change of the model.
         RecordRole,
-        /// bool: the value changed a moment ago; until fadeHighlights() has been called twice.
+        /// bool: the value changed recently. Cleared by the second fadeHighlights() call after the
+        /// change.
         HighlightRole,
-        /// QString: what a screen reader says about the row's state.
+        /// QString: summary of the row for screen readers.
         AccessibleSummaryRole,
     };
 
-    /// Members of a lab that are shown though its viewpoint has forgotten them, at most; the ones
-    /// forgotten first go first.
+    /// Maximum number of reaped nodes shown in a lab. The oldest are removed first.
     static constexpr int kMaxReaped = 5000;
 
     explicit NodeTableModel(QObject* parent = nullptr);
@@ -66,58 +66,61 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
     void sort(int column, Qt::SortOrder order) override;
 
-    /// All reports of one batch that concern nodes; one change signal per touched range.
+    /// Applies a batch of events and emits one change signal per contiguous range of affected rows.
     void apply(const std::vector<events::EventRecord>& reports);
     void clear();
-    /// Filter language of the window: `state:suspect name~web tag.role:db rtt>50 !state:left
-    /// "text"`, blanks are AND, `|` is OR. A wrong filter keeps the last good result; returns the
-    /// error, empty when it is right.
+    /// Sets the filter expression; see NodeFilter for the syntax. Returns an error message, or an
+    /// empty string on success. An invalid expression leaves the previous filter in effect.
     QString setFilter(const QString& text);
     QString filterText() const;
-    /// The last filter was wrong only because it is not finished.
+    /// Returns true if the last expression was rejected only because it is unfinished.
     bool isFilterIncomplete() const { return m_filterIncomplete; }
-    /// Names, tags and their values for completion; a few hundred of each at most.
+    /// Returns a bounded sample of node names, tags and tag values for filter completion.
     FilterVocabulary vocabulary() const;
 
-    /// Re-sorts and repaints what ages; called by the window's one coarse timer with the present
-    /// time in milliseconds since the epoch.
+    /// Re-sorts the rows and refreshes the time columns. Called from the window's coarse timer with
+    /// the current time in milliseconds since the epoch.
     void tick(qint64 now);
-    /// A lab stands at this instant of its own time, from which ages are counted until clear().
+    /// Sets the lab's current time, from which ages are measured until clear() is called.
     void setLabTime(base::Instant instant);
-    /// From when ages are counted, milliseconds since the epoch: a lab's time, otherwise that of
-    /// the last tick.
+    /// Returns the time from which ages are measured, in milliseconds since the epoch: the lab
+    /// time, or else the time of the last tick.
     qint64 referenceTime() const;
-    /// Who is seen through in a lab and knows nobody, because it does not run; empty otherwise.
+    /// Returns the name of the lab viewpoint if its member list is empty because the node is not
+    /// running. Otherwise returns an empty string.
     QString stoppedViewpoint() const;
-    /// Time goes by for values that changed: called at a steady pace while hasHighlights().
+    /// Advances the fading of highlighted cells. Call at a fixed interval while hasHighlights() is
+    /// true.
     void fadeHighlights();
     bool hasHighlights() const { return !m_highlighted.isEmpty() || !m_fading.isEmpty(); }
-    /// No re-sorting while the pointer is over the table.
+    /// Suspends re-sorting, which is done while the pointer is over the table.
     void setOrderFrozen(bool frozen);
 
-    /// Since when nobody answers us: everything shown is as of then. Milliseconds since the epoch.
+    /// Returns the time since which no node has responded, in milliseconds since the epoch. The
+    /// displayed data dates from then.
     std::optional<qint64> connectionLostSince() const { return m_store.connectionLostSince(); }
-    /// Of the columns from Type to Segment: there are Consul or Nomad members that say it.
+    /// Returns true if a Consul or Nomad node supplies data for this column (Type to Segment).
     bool hasColumnData(int column) const { return m_counts.populatedColumns.contains(column); }
 
-    /// All records, forgotten ones included, filtered out or not.
+    /// Returns the number of records, including reaped and filtered-out nodes.
     int totalCount() const;
-    /// Of all records: together they are totalCount().
+    /// Returns the number of records in this state, ignoring the filter. The counts add up to
+    /// totalCount().
     int countByState(MemberState state) const;
     const NodeRecord* record(const QString& name) const;
     int rowOf(const QString& name) const;
-    /// Of a watching session: each observer's word about the node, those that differ first. Costs a
-    /// look at every observer.
+    /// Returns the state that each polled observer reports for the node, with dissenting observers
+    /// first. Linear in the number of observers.
     std::vector<ReportedStateRow> reportedStates(const QString& name) const;
     QStringList nodeNames() const;
-    /// p99 scale shared by all sparklines, milliseconds.
+    /// Returns the common scale of all sparklines (99th percentile), in milliseconds.
     double sparklineScale() const;
 
 Q_SIGNALS:
     void countsChanged();
-    /// A value that is shown changed, and HighlightRole says which.
+    /// Emitted when a displayed value has changed. HighlightRole identifies the cells.
     void highlightsAdded();
-    /// Any change of this node, also when it is filtered out.
+    /// Emitted for any change to the node, even if it is filtered out.
     void nodeChanged(const QString& name);
 
 private:
@@ -126,15 +129,16 @@ private:
     void flush();
     void addHighlights(const ChangedCells& values);
     void emitHighlightsChanged(const ChangedCells& cells);
-    /// Visible rows of the present order, then records that have just become visible.
+    /// Returns the rows that still match the filter in their current order, followed by touched
+    /// records that now match.
     std::vector<int> visibleRecords(const std::vector<int>& touched) const;
     bool visibilityChanged(const std::vector<int>& touched) const;
     std::vector<int> allRecords() const;
     std::vector<int> matchingRecords() const;
     bool matchesFilter(int record) const;
     std::vector<int> sorted(std::vector<int> indexes) const;
-    /// Brings the rows to `wanted` in at most one removal, one insertion and two moves, so that
-    /// selections survive and 10,000 rows cost no more signals than one.
+    /// Changes the rows to `target` with at most one removal, one insertion and two layout changes.
+    /// This preserves selections, and the number of signals does not depend on the row count.
     void setRows(std::vector<int> target);
     void removeUnlisted(const std::vector<int>& target);
     void appendMissing(const std::vector<int>& target);
@@ -148,17 +152,18 @@ private:
     NodeFilter m_filter;
     QString m_filterText;
     bool m_filterIncomplete = false;
-    /// Record index by row, and row by record index (-1: not shown).
+    /// Record index by row, and row by record index (-1 if hidden).
     std::vector<int> m_order;
     std::vector<int> m_rows;
     int m_sortColumn = StateColumn;
     Qt::SortOrder m_sortOrder = Qt::AscendingOrder;
     bool m_frozen = false;
-    /// Cells changed since the last sort.
+    /// True if cells have changed since the last sort.
     bool m_orderStale = false;
     bool m_scaleStale = false;
     double m_scale = 1;
-    /// Bits of NodeStore::Field by record: changed in this and in the last stretch of time.
+    /// NodeStore::Field bits by record index, for changes in the current and the previous fade
+    /// interval.
     ChangedCells m_highlighted;
     ChangedCells m_fading;
     qint64 m_now = 0;
@@ -166,7 +171,7 @@ private:
     struct Counts {
         std::array<int, kMemberStates.size()> states{};
         int reaped = 0;
-        /// Columns from Type to Segment that say something.
+        /// Columns from Type to Segment for which some node has data.
         QSet<int> populatedColumns;
     };
     Counts m_counts;

@@ -1,4 +1,4 @@
-// How the rows of the node table come into another order without losing a selection.
+// NodeTableModel methods that reorder rows while preserving the selection.
 #include <algorithm>
 #include <iterator>
 #include <utility>

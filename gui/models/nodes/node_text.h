@@ -7,19 +7,20 @@
 
 namespace swimscope::gui {
 
-/// The state in a word; Serf's "leaving" is told apart from alive.
+/// Returns the translated state. Serf's "leaving" status is shown instead of "alive".
 QString stateText(const NodeRecord& record);
-/// Tags as "k=v k=v"; other metadata as text where printable, else hexadecimal.
+/// Formats tags as "k=v k=v". Other metadata is shown as text if printable, or else as hex.
 QString tagsText(const NodeRecord& record);
-/// "db-1, db-2 +7": those that are known by name, and how many others there are.
+/// Lists the suspecters known by name and counts the rest, as in "db-1, db-2 +7".
 QString suspectedByText(const NodeRecord& record);
-/// "db-1 suspects it (first hand)".
+/// Describes one suspecter and its source, as in "db-1 suspects it (first hand)".
 QString describeSuspecter(const Suspecter& suspecter);
-/// What the RTT column shows a number for: nothing for ourselves and for whoever is gone.
+/// Returns the value for the RTT column. There is none for the local node and for dead, left or
+/// reaped nodes.
 std::optional<double> displayedRtt(const NodeRecord& record);
-/// Percent; 100 for the dead.
+/// Returns the value for the loss column in percent. Dead nodes show 100.
 std::optional<double> displayedLoss(const NodeRecord& record);
-/// A sentence for screen readers: "web-07, suspect for 3.2 s, accused by db-1".
+/// Returns a summary for screen readers, with the node's name, state, time in state and suspecters.
 QString accessibleSummary(const NodeRecord& record, qint64 now);
 
 }  // namespace swimscope::gui

@@ -13,7 +13,8 @@ namespace swimscope::gui {
 
 namespace {
 
-/// What an observer holds; all that do not list the node hold the same.
+/// Groups observers by whether they list the node and in which state. All that do not list it share
+/// one key.
 using StateKey = std::pair<bool, poller::ReportedState>;
 
 StateKey makeStateKey(const ReportedStateRow& entry) {
@@ -25,8 +26,8 @@ bool isDown(const StateKey& key) {
            key.second == poller::ReportedState::Left;
 }
 
-/// What most hold, as MemberStatus::agreeing counts them: who does not list a node agrees with
-/// whoever holds it gone.
+/// Returns the majority state, counted as in MemberStatus::agreeing: an observer that does not list
+/// the node agrees with those that report it dead or left.
 StateKey findMajority(const std::map<StateKey, int>& groups) {
     const auto unlisted = groups.find(StateKey{});
     const auto size = [&](const auto& group) {
@@ -189,7 +190,7 @@ QVariant ReportedStateModel::data(const QModelIndex& index, int role) const {
         case RemarkRole:
             return remarkText(entry);
         case AgeRole:
-            // Since when somebody does not list it nobody saw.
+            // The time at which an observer stopped listing the node is unknown.
             return entry.listed
                        ? (entry.sinceIsUpperBound ? QStringLiteral("> ") : QString()) +
                              TextFormat::shortDuration(std::max<qint64>(0, m_now - entry.since))

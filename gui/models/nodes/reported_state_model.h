@@ -9,37 +9,38 @@
 
 namespace swimscope::gui {
 
-/// One observer's word about a node; times are milliseconds since the epoch.
+/// The state that one observer reports for a node. Times are in milliseconds since the epoch.
 struct ReportedStateRow {
     QString observer;
     /// The observer is the node itself.
     bool isSelf = false;
-    /// False: it has fallen silent since, and does not count any more.
+    /// False if the observer has stopped responding, so its view no longer counts.
     bool isResponding = true;
     bool listed = false;
     poller::ReportedState state = poller::ReportedState::Unknown;
     std::uint32_t incarnation = 0;
     bool metadataDiffers = false;
-    /// Not the belief that most observers hold.
+    /// True if the state differs from the majority.
     bool dissents = false;
-    /// Its word is older than the newest.
+    /// True if another observer reports a higher incarnation.
     bool hasOldIncarnation = false;
     qint64 since = 0;
     bool sinceIsUpperBound = false;
     qint64 answeredAt = 0;
-    /// How it accuses, when it does.
+    /// Source of the suspicion, if the observer reports the node as suspect or dead.
     std::optional<Suspecter::Source> suspicionSource;
 
     bool operator==(const ReportedStateRow&) const = default;
 };
 
-/// Orders what observers say of a node for a reader: the smaller the group that says the same, the
-/// earlier; in a group who came to it first. Whoever has fallen silent stands at the end.
+/// Returns each observer's state for a node in display order. Smaller groups of agreeing observers
+/// come first, and each group is sorted by the time of the state change. Unresponsive observers
+/// come last.
 std::vector<ReportedStateRow> collectReportedStates(
     const diagnosis::ViewMatrix& matrix, std::size_t member, const NodeRecord& record,
     const std::function<qint64(base::Instant)>& toWallTime);
 
-/// Who says what about one node, a row an observer.
+/// List of the states that observers report for one node, with one row per observer.
 class ReportedStateModel final : public QAbstractListModel {
     Q_OBJECT
 
@@ -48,7 +49,8 @@ public:
         /// const ReportedStateRow* as void*; valid until the next change of the model.
         EntryRole = Qt::UserRole + 1,
         ObserverRole,
-        /// "suspect at 14", "first hand", "3.2 s": what stands beside the observer's name.
+        /// Text shown next to the observer's name: the state with its incarnation, a remark, and
+        /// the time in that state.
         StateTextRole,
         RemarkRole,
         AgeRole,
@@ -58,7 +60,7 @@ public:
     int rowCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
 
-    /// Rows that only age do not count as changed.
+    /// Replaces the rows. The model is reset only if the row count changes.
     void setEntries(std::vector<ReportedStateRow> entries, qint64 now);
     int dissenterCount() const;
 

@@ -10,12 +10,12 @@ namespace {
 using diagnosis::CauseCode;
 using diagnosis::Severity;
 
-/// Of the members, how many suspects are worth a call, and how many at least.
+/// Suspect nodes cause an alert when at least one node in kSuspectRatioDivisor, and at least
+/// kMinSuspects nodes, are suspect.
 constexpr std::size_t kSuspectRatioDivisor = 10;
 constexpr std::size_t kMinSuspects = 3;
 
-/// Whether somebody wants to be called for it: members that are gone or cut off, at any severity
-/// above a note, and whatever is critical.
+/// Returns true for any critical finding, and for warnings about nodes that are down or isolated.
 bool isAlertWorthy(const diagnosis::Finding& finding) {
     switch (finding.cause) {
         case CauseCode::Dead:
@@ -34,7 +34,7 @@ bool isAlertWorthy(const diagnosis::Finding& finding) {
 
 std::vector<AlertPolicy::Condition> AlertPolicy::collectConditions(
     const diagnosis::ClusterStatus& status) {
-    // Who sees nothing knows nothing new of the members.
+    // While the connection is lost, the node states are stale, so only the loss itself is reported.
     if (status.connectionLostSince) {
         return {{QStringLiteral("blind"), Severity::Critical, capitalizedText(status.headline.text),
                  status.connectionLostSince}};
@@ -80,7 +80,7 @@ std::optional<Alert> AlertPolicy::evaluate(const diagnosis::ClusterStatus& statu
                   [this](const Condition& condition) { return isMuted(condition.key); });
     track(conditions, now, windowActive);
     if (status.connectionLostSince) {
-        // Nothing ends while nobody sees it.
+        // Do not expire conditions while the connection is lost, because they may still be active.
         for (auto& [key, occurrence] : m_occurrences) {
             occurrence.last = now;
         }

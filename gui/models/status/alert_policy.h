@@ -11,39 +11,41 @@
 
 namespace swimscope::gui {
 
-/// Something to tell a person who does not look at the window.
+/// A desktop notification, shown while the window is not active.
 struct Alert {
     diagnosis::Severity severity = diagnosis::Severity::Warning;
-    /// A sentence for each thing that began, the gravest first; at most kMaxLines.
+    /// One line per new condition, most severe first; at most kMaxLines.
     QStringList lines;
-    /// What the first line tells: a findingKey(), or the key of something that is no finding.
+    /// Identifies the condition on the first line: a findingKey(), or a fixed key for a condition
+    /// that is not a finding.
     QString key;
 };
 
-/// What is told on the desktop, and when: things of weight that begin while nobody looks at the
-/// window, several within a few seconds as one, and none twice while it lasts. What somebody has
-/// seen in the window is told already.
-///
-/// Pure: the caller brings the time, in milliseconds of any clock that does not go back.
+/// Decides which desktop notifications to show and when. Only serious conditions that begin while
+/// the window is inactive cause an alert. Conditions that begin within a few seconds are batched,
+/// and each is reported once while it lasts. A condition seen in the active window counts as
+/// reported.
+/// The class does not read a clock. The caller passes the time in milliseconds from any monotonic
+/// clock.
 class AlertPolicy {
     Q_DECLARE_TR_FUNCTIONS(AlertPolicy)
 
 public:
     static constexpr int kMaxLines = 4;
-    /// Others that belong to it may follow, and what is over by then needs nobody.
+    /// Delay before an alert, so that related conditions are batched and brief ones are dropped.
     static constexpr qint64 kBatchDelayMs = 3000;
-    /// Between two alerts.
+    /// Minimum time between two alerts.
     static constexpr qint64 kMinIntervalMs = 10000;
-    /// What comes back sooner than this, and began when it did before, is the same thing still.
+    /// A condition that reappears within this time with the same start time is not reported again.
     static constexpr qint64 kDedupWindowMs = 5 * 60 * 1000;
 
-    /// To be asked with every conclusion and about once a second.
+    /// Returns an alert if one is due. Call on every status update and about once per second.
     std::optional<Alert> evaluate(const diagnosis::ClusterStatus& status, qint64 now,
                                   bool windowActive);
-    /// Another cluster: nothing was told about it yet.
+    /// Clears the alert history. Call when connecting to another cluster.
     void reset();
 
-    /// By findingKey(); for good, until it is taken back.
+    /// Mutes or unmutes the condition with the given findingKey(). Muting does not expire.
     void mute(const QString& key, bool muted);
     bool isMuted(const QString& key) const { return m_muted.contains(key); }
     const QSet<QString>& muted() const { return m_muted; }
@@ -54,7 +56,7 @@ private:
         QString key;
         diagnosis::Severity severity = diagnosis::Severity::Warning;
         QString text;
-        /// Another beginning is another outage; nothing where it is not known.
+        /// Start time, if known. A different start time means a new outage.
         std::optional<base::Instant> since;
     };
     struct Occurrence {

@@ -20,8 +20,8 @@ struct DeadNodes {
 DeadNodes findDeadNodes(const std::vector<std::string>& nodes,
                         const diagnosis::ClusterStatus& status);
 
-/// The whole cluster in one sentence, for the line under the strip, the title and the tray. Its
-/// words are in the window's language at the moment of asking. A value: copies share the status.
+/// One-sentence summary of the cluster, shown below the connection banner, in the window title and
+/// in the tray. Text is translated on each call. Copies share the underlying status.
 class ClusterHeadline {
     Q_DECLARE_TR_FUNCTIONS(ClusterHeadline)
 
@@ -32,18 +32,18 @@ public:
     ClusterHeadline(diagnosis::ClusterStatusRef status, WallClock clock)
         : m_status(std::move(status)), m_clock(clock) {}
 
-    /// False before the first conclusion, and where nothing concludes.
+    /// Returns false before the first status update and in sessions that run no diagnosis.
     bool isKnown() const { return m_status && !m_status->headline.text.empty(); }
     Level level() const;
-    /// "Warning", "All is well": what the mark beside the sentence stands for.
+    /// Returns the translated name of level(), such as "Warning", to describe the status icon.
     QString levelLabel() const;
     QString text() const;
-    /// Nothing is concluded any more: it speaks of the last time that something was.
+    /// Marks the session as ended. The headline then describes the last known status.
     void markEnded() { m_ended = true; }
-    /// "since 03:12", or "as of 10:42" while nobody answers us and after the end; empty where no
-    /// time is known.
+    /// Returns "since 03:12", or "as of 10:42" if the connection is lost or the session has ended.
+    /// Empty if no time is known.
     QString timeText() const;
-    /// "2 dead", for a title; empty when nothing is wrong.
+    /// Returns a short form for the window title, such as "2 dead". Empty if there is no problem.
     QString shortText() const;
     diagnosis::Headline::Page targetPage() const;
     QStringList nodes() const;

@@ -25,7 +25,7 @@ QString isoTime(qint64 milliseconds) {
     return QDateTime::fromMSecsSinceEpoch(milliseconds).toUTC().toString(Qt::ISODate);
 }
 
-/// Whether both show the same findings in the same rows.
+/// Returns true if both lists contain the same findings in the same order.
 bool hasSameRows(const std::vector<diagnosis::Finding>& a,
                  const std::vector<diagnosis::Finding>& b) {
     return std::equal(a.begin(), a.end(), b.begin(), b.end(), [](const auto& lhs, const auto& rhs) {

@@ -9,15 +9,15 @@
 
 namespace swimscope::gui {
 
-/// What is wrong with the cluster: in one sentence, and as findings. Those that last come first,
-/// the gravest first, and then those that are over, the last one first. A row keeps its key while
-/// it lasts.
+/// Table of findings, plus the cluster headline. Active findings come first, most severe first,
+/// followed by resolved findings, most recent first. A row's key is stable while the finding is
+/// active.
 class FindingsModel final : public QAbstractTableModel {
     Q_OBJECT
 
 public:
     enum Column { Severity, Text, Since, ColumnCount };
-    /// UntilRole is 0 while the finding lasts; times are milliseconds since the epoch.
+    /// Times are in milliseconds since the epoch. UntilRole is 0 while the finding is active.
     enum Role {
         SeverityRole = Qt::UserRole + 1,
         SinceRole,
@@ -26,15 +26,16 @@ public:
         EvidenceRole,
         AdviceRole,
         NodesRole,
-        /// It lasts, and nobody knows where one of its nodes is to be asked.
+        /// bool: the finding is active, and the address of one of its nodes is unknown.
         AddressUnknownRole,
         /// DeadNodes of an active finding.
         DeadNodesRole,
         /// See ClusterStatus::isAcknowledged().
         AcknowledgedRole,
-        /// Whether it tells of links, which only measuring shows.
+        /// bool: the finding is about links between nodes, which only a connectivity measurement
+        /// reveals.
         IsConnectivityRole,
-        /// findingKey(), the same while it lasts and when it comes back.
+        /// QString: the findingKey(), which stays the same if the finding recurs.
         KeyRole
     };
 
@@ -47,28 +48,30 @@ public:
     void apply(const std::vector<events::EventRecord>& reports);
     void clear();
     const ClusterHeadline& headline() const { return m_headline; }
-    /// Null before the first conclusion.
+    /// Returns the latest status, or null before the first update.
     const diagnosis::ClusterStatusRef& status() const { return m_status; }
-    /// How many rows, the first ones, are findings that last.
+    /// Returns the number of active findings, which occupy the first rows.
     int activeCount() const;
-    /// Of those that last.
+    /// Returns the number of active findings with the given severity.
     int countBySeverity(diagnosis::Severity severity) const;
-    /// Cause and subject, and when it began for one that is over; "" beyond the rows.
+    /// Returns the row's key: cause and subject, plus the start time for a resolved finding. Empty
+    /// if `row` is out of range.
     QString keyAt(int row) const;
-    /// -1 when the finding is gone.
+    /// Returns the row with the given key, or -1 if there is none.
     int rowOf(const QString& key) const;
-    /// The session is over, and what is shown grows old.
+    /// Marks the session as ended, so the headline is shown as historical.
     void markEnded();
-    /// Of the report that brought the present findings, ms since the epoch; 0 before the first.
+    /// Returns the time of the latest status update in milliseconds since the epoch, or 0 before
+    /// the first.
     qint64 updatedAt() const { return m_updatedAt; }
-    /// For a ticket: text, evidence and advice, UTC times.
+    /// Formats a finding for pasting into a ticket: title, evidence and advice, with UTC times.
     QString toPlainText(int row) const;
     ExportTable exportRows(const QList<int>& rows) const;
-    /// "Critical", "Warning", "Note", translated.
+    /// Returns the translated name of a severity.
     static QString severityLabel(diagnosis::Severity severity);
 
 Q_SIGNALS:
-    /// The headline, the findings or their number are others now.
+    /// Emitted when the headline or the findings may have changed.
     void statusUpdated();
 
 private:
@@ -81,7 +84,7 @@ private:
     qint64 m_updatedAt = 0;
 };
 
-/// Cause and subject: what makes two findings the same one.
+/// Returns the cause and subject of a finding, which together identify it.
 QString findingKey(const diagnosis::Finding& finding);
 
 }  // namespace swimscope::gui

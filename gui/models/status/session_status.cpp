@@ -14,10 +14,10 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Rates are taken over this much of the past.
+/// Time window over which traffic rates are averaged.
 constexpr base::Duration kRateWindow = std::chrono::seconds(5);
 
-/// Milliseconds between an answer and the report of it, at most.
+/// Maximum expected delay between a response and its event.
 constexpr qint64 kMaxEventDelayMs = 500;
 
 }  // namespace
@@ -80,7 +80,7 @@ bool SessionStatus::noticeIsError() const {
 }
 
 const diagnosis::EndpointDiagnosis* SessionStatus::failure() const {
-    // Whom others list needs no seed any more.
+    // Seeds no longer matter once peers list the local node.
     const bool joined = m_connectionState.kind == events::ConnectionState::Kind::Joined;
     return m_failures.empty() || joined ? nullptr : &m_failures.begin()->second;
 }
@@ -165,11 +165,11 @@ void SessionStatus::apply(const std::vector<events::EventRecord>& reports) {
 }
 
 bool SessionStatus::handle(const events::EventRecord&, const events::SessionStarted& event) {
-    // A watcher has not been let in by its start: it is in touch once somebody has answered.
+    // In Observe mode, the session counts as connected only after a node has responded.
     advancePhase(isObserving() ? Phase::Starting : Phase::Joined);
     m_name = TextFormat::nodeName(event.name);
     m_address = TextFormat::text(event.address.toString());
-    // What was found out while we joined still holds when we only read again.
+    // Keep the application detected in Join mode when switching back to Observe mode.
     if (event.app != "auto" || m_app.isEmpty()) {
         m_app = TextFormat::text(event.app);
     }
@@ -190,7 +190,7 @@ bool SessionStatus::handle(const events::EventRecord& report,
     }
     m_connectionState = event;
     if (event.kind == events::ConnectionState::Kind::Joined) {
-        // Whatever kept us out does so no longer.
+        // The join succeeded, so any earlier error is obsolete.
         setNotice();
     }
     if (event.mode == AccessMode::Join) {
@@ -207,7 +207,8 @@ bool SessionStatus::handle(const events::EventRecord&, const events::SessionNoti
     if (event.persistent) {
         m_notice.persistent = event.text;
     } else if (event.severity == events::SessionNotice::Severity::Info) {
-        // Good news ends a warning; an error stays until we have joined, or the next session.
+        // An info notice clears a warning. An error remains until the node joins or a new session
+        // starts.
         if (!m_notice.isError) {
             setNotice();
         }
@@ -237,7 +238,7 @@ bool SessionStatus::handle(const events::EventRecord& report, const events::Node
 }
 
 bool SessionStatus::handle(const events::EventRecord&, const events::SessionEnded& event) {
-    // A leave that was asked for ends when the bridge says so, and is no news then.
+    // For a requested leave, the bridge reports the end separately, and no notice is needed.
     if (m_phase == Phase::Leaving) {
         return false;
     }
@@ -279,7 +280,7 @@ bool SessionStatus::handle(const events::EventRecord&, const swim::NameTaken& ev
 }
 
 bool SessionStatus::handle(const events::EventRecord& report, const poller::FetchSucceeded& event) {
-    // Whom nobody takes in reads the cluster as well.
+    // A node whose join was refused also polls the cluster, but stays in its phase.
     advancePhase(isObserving() ? Phase::Observing : m_phase);
     m_encrypted = event.view->encrypted;
     m_tcpOnly = event.view->tcpOnly;
@@ -321,7 +322,7 @@ bool SessionStatus::handle(const events::EventRecord& report, const poller::Poll
     if (!event.done || event.answered == 0) {
         return false;
     }
-    // Who did not answer in this round is no observer of it.
+    // Remove observers that did not respond in this poll round.
     const auto durationMs =
         std::chrono::duration_cast<std::chrono::milliseconds>(event.elapsed).count();
     const qint64 begin = wallTime(report) - durationMs - kMaxEventDelayMs;
@@ -357,7 +358,7 @@ void SessionStatus::setNotice(std::function<QString()> notice, bool isError) {
 }
 
 void SessionStatus::addTrafficSample(TrafficSample point) {
-    // Another life of the node counts from nothing.
+    // A restarted node's counters begin at zero again.
     if (!m_traffic.empty() && (point.at < m_traffic.back().at || point.in < m_traffic.back().in ||
                                point.out < m_traffic.back().out)) {
         m_traffic.clear();

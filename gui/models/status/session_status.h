@@ -17,30 +17,34 @@
 
 namespace swimscope::gui {
 
-/// The session in a few words and numbers: for the strip, the status bar and the title. It is one
-/// class because each kind of report needs its overload, and each line of the window its word.
+/// Summary of the session's state for the connection banner, status bar and window title. Kept as
+/// one class because each event type needs its own overload and each displayed value its own
+/// accessor.
 class SessionStatus final : public QObject {
     Q_OBJECT
 
 public:
-    /// Joined: our node runs, and connectionState() says whether others list it. Watching is what
-    /// that is to a session that only reads: somebody has answered.
+    /// Joined means that the local node is running; connectionState() shows whether peers list it.
+    /// Observing is the equivalent in Observe mode and means that a node has responded.
     enum class Phase { Offline, Starting, Joined, Leaving, Ended, Observing };
 
     explicit SessionStatus(QObject* parent = nullptr);
 
     Phase phase() const;
     bool isObserving() const { return m_connectionState.mode != AccessMode::Join; }
-    /// Others list us, or could: nobody else is there. Who is refused or still joins is no member.
+    /// Returns true if peers list the local node or it is alone in the cluster. False while joining
+    /// or after a refused join.
     bool isMember() const;
-    /// How a session with a real cluster stands with it.
+    /// Returns the state of the connection to a real cluster.
     const events::ConnectionState& connectionState() const { return m_connectionState; }
-    /// Since when its state is what it is, in milliseconds since the epoch; 0 before the first one.
+    /// Returns when the current connection state began, in milliseconds since the epoch, or 0
+    /// before the first state.
     qint64 connectionStateSince() const { return m_connectionStateSince; }
-    /// Since when nobody answers us, in milliseconds since the epoch; 0 while somebody does.
+    /// Returns the time since which no node has responded, in milliseconds since the epoch, or 0
+    /// while connected.
     qint64 connectionLostSince() const { return m_connectionLostSince; }
-    /// Of a watching session: who answers, and when the last answer of the one that has been silent
-    /// for the longest came; milliseconds since the epoch.
+    /// The number of responding observers, and the oldest of their latest response times in
+    /// milliseconds since the epoch.
     int observerCount() const { return static_cast<int>(m_responseTimes.size()); }
     qint64 oldestResponseTime() const;
     QString nodeName() const;
@@ -48,7 +52,8 @@ public:
     QString app() const;
     QString label() const;
     bool encrypted() const;
-    /// It speaks over TCP only, as Loki and the like do: nothing is measured by datagrams.
+    /// Returns true if the cluster uses only TCP, as Loki does, so UDP measurements are
+    /// unavailable.
     bool tcpOnly() const { return m_tcpOnly; }
     bool demo() const;
     LabKind lab() const { return m_lab; }
@@ -57,24 +62,24 @@ public:
         double in = 0;
         double out = 0;
     };
-    /// Packets of our node, or bytes of a session that only reads; per second, over the last few
-    /// seconds.
+    /// Returns the rate over the last few seconds: packets per second in Join mode, bytes per
+    /// second in Observe mode.
     TrafficRate trafficRate() const;
-    /// Lost on the way to the screen.
+    /// Returns the number of events dropped before they reached the GUI.
     std::uint64_t dropped() const;
     std::uint64_t rejected() const;
-    /// What fits one message of ours, as text and as other bytes.
+    /// Payload limits for an outgoing message, without and with the Swimscope envelope.
     MessageSizeLimits rawLimit() const { return toMessageSizeLimits(m_payloadLimits.raw); }
     MessageSizeLimits envelopeLimit() const {
         return toMessageSizeLimits(m_payloadLimits.envelope);
     }
-    /// The newest warning or error about the session, empty when all is well.
+    /// Returns the latest warning or error about the session, or an empty string.
     QString notice() const;
     bool noticeIsError() const;
 
-    /// Why a seed is not in touch, until it is; null when there is nothing to say.
+    /// Returns the diagnosis of a seed that cannot be reached, or null if there is none.
     const diagnosis::EndpointDiagnosis* failure() const;
-    /// What the doctor says of a session that cannot ask it by itself.
+    /// Sets the endpoint diagnosis for a session that cannot run the check itself.
     void setFailure(const diagnosis::EndpointDiagnosis& finding);
     void clearFailures();
 
@@ -82,7 +87,8 @@ public:
                      LabKind lab = LabKind::None);
     void setLeaving();
     void setEnded(const QString& reason);
-    /// The time by which ages are told: now, or when the session that is shown was over.
+    /// Returns the time from which ages are measured: the current time, or the end time of an ended
+    /// session.
     qint64 referenceTime() const;
     void apply(const std::vector<events::EventRecord>& reports);
 
@@ -118,19 +124,20 @@ private:
     bool handle(const events::EventRecord& report, const events::EndpointDiagnosed& event);
     bool handle(const events::EventRecord& report, const poller::PollProgress& event);
     bool handle(const events::EventRecord& report, const events::PollerMetrics& event);
-    /// What was told before the end, and is read after it, begins nothing anew.
+    /// Sets the phase unless the session is leaving or has ended, so that late events cannot revive
+    /// it.
     void advancePhase(Phase phase);
     MessageSizeLimits toMessageSizeLimits(const swim::PayloadLimits& limits) const;
-    /// Without words there is nothing to say any more.
+    /// Sets the notice. An empty function clears it.
     void setNotice(std::function<QString()> notice = {}, bool isError = false);
     void addTrafficSample(TrafficSample point);
 
     Phase m_phase = Phase::Offline;
-    /// A lab is a member of itself.
+    /// Defaults to Join mode, which also applies to a lab.
     events::ConnectionState m_connectionState{AccessMode::Join, {}, {}, 0, 0, 0, {}};
     qint64 m_connectionStateSince = 0;
     qint64 m_connectionLostSince = 0;
-    /// By observer, or by address while its name is not known.
+    /// Time of the latest response, by observer name, or by address while the name is unknown.
     std::map<std::string, qint64> m_responseTimes;
     QString m_name;
     QString m_address;
@@ -146,10 +153,10 @@ private:
     std::uint64_t m_dropped = 0;
     std::uint64_t m_rejected = 0;
     events::PayloadLimitsByKind m_payloadLimits;
-    /// By address; a name that leads nowhere has an empty one.
+    /// Keyed by address. A host name that cannot be resolved has an empty address.
     std::map<base::Endpoint, diagnosis::EndpointDiagnosis> m_failures;
     struct {
-        /// Asked anew each time, so that it follows a switch of the language.
+        /// Evaluated on each use, so that the text follows language changes.
         std::function<QString()> text;
         bool isError = false;
         /// The last persistent warning, shown while `text` is empty.

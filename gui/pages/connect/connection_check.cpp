@@ -49,7 +49,7 @@ void ConnectionCheck::showProgress(int done, int total) {
     m_stop->show();
     m_note->clear();
     m_panel->show();
-    // A button that goes off would hand the keyboard on to the one that leaves the dialog.
+    // Disabling the focused test button would move the focus to the button that closes the dialog.
     if (m_start->window()->focusWidget() == m_start) {
         m_stop->setFocus();
     }
@@ -63,7 +63,8 @@ void ConnectionCheck::showFindings(const diagnosis::EndpointDiagnoses& findings)
     }
     const diagnosis::EndpointDiagnosis& worst = diagnosis::worstDiagnosis(findings);
     m_cause = worst.cause;
-    // One good seed is enough, so it is what the test says, and the others stand below.
+    // One healthy seed is enough to connect, so it determines the result. Failed seeds are listed
+    // below the result.
     diagnosis::EndpointDiagnoses good;
     std::copy_if(findings.begin(), findings.end(), std::back_inserter(good),
                  [](const auto& finding) { return finding.healthy(); });
@@ -89,7 +90,7 @@ void ConnectionCheck::showFindings(const diagnosis::EndpointDiagnoses& findings)
     m_fixButton->setAccessibleName(m_fixButton->text());
     m_fixButton->setVisible(!worst.responds || keys);
     m_panel->show();
-    // The layout has to know of the panel before it can be brought into sight.
+    // Defer scrolling until the layout has positioned the panel.
     QTimer::singleShot(0, m_panel, [this] { Q_EMIT scrollRequested(m_panel); });
 }
 
@@ -124,7 +125,7 @@ void ConnectionCheck::updateButton() {
                            : !m_form.validationError().isEmpty() ? m_form.validationError()
                            : m_form.settings().seeds.isEmpty()   ? tr("There is no address to test")
                                                                  : QString();
-    // A reason that holds no more is not said on.
+    // Also update the note if it still shows a reason that no longer applies.
     const bool updateNote = !reason.isEmpty() || m_note->text() == m_start->toolTip();
     m_start->setEnabled(reason.isEmpty());
     m_start->setToolTip(reason.isEmpty() ? tr("Reads from each seed; nothing is announced")

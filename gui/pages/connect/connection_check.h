@@ -14,13 +14,13 @@ namespace swimscope::gui {
 class ConnectionForm;
 class DiagnosisPanel;
 
-/// Tries a connection before it is made: the button for it, what goes on, and what was found, with
-/// a way to the field that mends it. Its widgets stand where the dialog puts them.
+/// Owns the widgets of the connection test: the test button, the progress and result panel, and a
+/// button that jumps to the field to correct. The dialog places these widgets in its layout.
 class ConnectionCheck final : public QObject {
     Q_OBJECT
 
 public:
-    /// Reads `form`; both end with `parent`.
+    /// Reads the settings from `form`, which must live as long as `parent`.
     ConnectionCheck(const ConnectionForm& form, QWidget* parent);
     DiagnosisPanel& panel() { return *m_panel; }
     QPushButton& button() { return *m_start; }
@@ -29,16 +29,17 @@ public:
     void showProgress(int done, int total);
     void showFindings(const diagnosis::EndpointDiagnoses& findings);
     void showError(const QString& message);
-    /// What was found is no longer what stands in the form.
+    /// Cancels a running test and clears the result. Called when the result no longer matches the
+    /// form.
     void reset();
-    /// Whether there is something to try.
+    /// Enables the test button if the form can be tested; otherwise shows the reason.
     void updateButton();
     void retranslate();
 
 Q_SIGNALS:
     void requested();
     void cancelled();
-    /// To be scrolled to.
+    /// Emitted when `widget` should be scrolled into view.
     void scrollRequested(QWidget* widget);
 
 private:

@@ -111,7 +111,7 @@ void ConnectionDialog::editProfile(const ClusterProfile& profile) {
     m_check->reset();
     m_form->fill(profile);
     if (const ClusterProfile* saved = m_store.find(profile.id)) {
-        // Measured against the file, so that changes brought along can be saved.
+        // Compare against the stored profile so that changes passed in by the caller can be saved.
         const auto keys = profile.settings.keys;
         m_baseline = *saved;
         m_baseline.settings.keys = keys;
@@ -186,7 +186,7 @@ void ConnectionDialog::selectProfile(const QString& id) {
     }
 }
 
-/// Looking at another connection loses nothing that was typed into this one.
+/// Remembers unsaved edits so that switching to another profile does not lose them.
 void ConnectionDialog::saveDraft() {
     if (m_baseline.id.isEmpty() || isModified()) {
         m_drafts[m_baseline.id] = profile();
@@ -214,7 +214,8 @@ void ConnectionDialog::save() {
     if (!error.isEmpty()) {
         return setFailure(error);
     }
-    // Keys that a locked keyring did not give are not to be forgotten by it.
+    // Store keys only if they were edited or are new. A locked keyring leaves the field empty,
+    // which must not erase the stored keys.
     if (m_form->areKeysEdited() || (isNew && !keys.isEmpty())) {
         m_vault.keep(saved.id, keys);
     }
@@ -292,7 +293,7 @@ void ConnectionDialog::exportProfile() {
 
 void ConnectionDialog::onSettingsEdited() {
     m_failure->hide();
-    // What was tested is no longer what stands there.
+    // The test result no longer matches the form.
     m_check->reset();
     validate();
 }

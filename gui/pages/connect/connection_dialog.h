@@ -17,25 +17,26 @@ class ConnectionForm;
 class KeyStore;
 class ProfileList;
 
-/// Asks how to be in touch with a cluster, and keeps that as a profile if requested. Every field is
-/// judged while it is typed; a button that cannot be pressed says why. Keys go to the vault only.
+/// Dialog for entering connection settings and optionally saving them as a profile. Fields are
+/// validated as the user types, and disabled buttons explain the reason. Keys are stored only in
+/// the KeyStore.
 class ConnectionDialog final : public QDialog {
     Q_OBJECT
 
 public:
     ConnectionDialog(ProfileStore& store, KeyStore& vault, QWidget* parent = nullptr);
-    /// Without an id it was never saved. The keys of one with an id come from the vault, unless it
-    /// brings some.
+    /// Loads a profile into the form. A profile without an ID is unsaved. If a saved profile
+    /// carries no keys, they are fetched from the KeyStore.
     void editProfile(const ClusterProfile& profile);
-    /// As it stands in the fields, keys included.
+    /// Returns the profile as currently entered, including keys.
     ClusterProfile profile() const;
     ConnectionSettings settings() const;
-    /// The first thing that is wrong, empty when one can connect.
+    /// Returns the first validation error, or an empty string if the settings are valid.
     QString validationError() const;
-    /// What went wrong when it was tried; shown above the buttons until something is edited.
+    /// Shows a connection error above the buttons until the next edit.
     void setFailure(const QString& message);
 
-    /// Of the test that testRequested() asked for.
+    /// Shows the progress of the test started by testRequested().
     void showProgress(int done, int total);
     void showFindings(const diagnosis::EndpointDiagnoses& findings);
     void showTestError(const QString& message);
@@ -67,9 +68,9 @@ private:
 
     ProfileStore& m_store;
     KeyStore& m_vault;
-    /// What has been typed into other profiles since the dialog was opened, by id.
+    /// Unsaved edits to other profiles since the dialog was opened, by profile ID.
     QMap<QString, ClusterProfile> m_drafts;
-    /// As it was opened or saved: what differs from it is not saved yet.
+    /// The profile as last loaded or saved, used to detect unsaved changes.
     ClusterProfile m_baseline;
 
     ProfileList* m_profiles;

@@ -14,7 +14,7 @@ namespace {
 constexpr int kMaxLabelBytes = 255;
 constexpr int kMaxNameBytes = 255;
 constexpr int kMaxMetaBytes = 512;
-/// Which one is meant when none is said is the session's to know.
+/// Used only for validation. The session chooses the actual default port.
 constexpr std::uint16_t kPlaceholderPort = 1;
 
 struct ConnectionFields {

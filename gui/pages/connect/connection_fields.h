@@ -8,21 +8,23 @@
 
 namespace swimscope::gui {
 
-/// A text read into a value, or one sentence about what is wrong with it.
+/// Result of parsing a form field: the value, or a one-sentence error message.
 template <typename Value>
 struct ParseResult {
     Value value;
     QString error;
 };
 
-/// Addresses between blanks or commas, each as base::parseSeed takes it.
+/// Parses addresses separated by spaces or commas, each in the format of base::parseSeed.
 ParseResult<QStringList> parseSeeds(const QString& text);
-/// "IP:PORT", "IP" or ":PORT", several to listen on and one to tell; empty is fine.
+/// Validates addresses of the form "IP:PORT", "IP" or ":PORT" and returns an error message, or an
+/// empty string if valid. Several bind addresses are allowed, but only one advertise address. Empty
+/// input is valid.
 QString validateBind(const QString& text);
 QString validateAdvertise(const QString& text);
-/// As base::parseKeys takes them, primary first; empty is fine.
+/// Parses keys in the format of base::parseKeys, primary key first. Empty input is valid.
 ParseResult<QVector<QByteArray>> parseKeys(const QString& text);
-/// "key=value" between blanks or commas.
+/// Parses "key=value" pairs separated by spaces or commas.
 ParseResult<QMap<QString, QString>> parseTags(const QString& text);
 QString formatTags(const QMap<QString, QString>& tags);
 QString validateLabel(const QString& text);

@@ -36,7 +36,8 @@ QLineEdit* makeEdit(QWidget* parent, const QString& objectName) {
     return edit;
 }
 
-/// Only what can be seen of them: whether they are the cluster's shows when one opens an answer.
+/// Describes the number and size of the keys. Whether they match the cluster is known only after
+/// decrypting a response.
 QString describeKeys(const QString& typed, const QVector<QByteArray>& keys) {
     static const QRegularExpression separators(QStringLiteral("[\\s,]+"));
     if (keys.size() == 2 && typed.split(separators, Qt::SkipEmptyParts).size() == 1) {
@@ -131,8 +132,8 @@ void ConnectionForm::addField(Field which, const QString& objectName) {
              makeEdit(box, objectName + QStringLiteral("Edit")),
              makeLabel(box, objectName + QStringLiteral("Hint"), TypeRole::Small, "hint")};
     field.hint->setWordWrap(true);
-    // These say something even when all is well: what is typed next stays where it is when that
-    // comes or goes.
+    // These fields show hints for valid input too. Reserve the space so that the fields below do
+    // not move when a hint appears.
     QSizePolicy policy = field.hint->sizePolicy();
     policy.setRetainSizeWhenHidden(which == Field::Seeds || which == Field::Keys);
     field.hint->setSizePolicy(policy);
@@ -167,7 +168,7 @@ void ConnectionForm::addKeysTools() {
     keys.setInputMethodHints(Qt::ImhSensitiveData | Qt::ImhNoPredictiveText);
     auto* show = makeIconButton(this, QStringLiteral("showKeysButton"), QStringLiteral("peek"));
     show->setCheckable(true);
-    // The button stands beside its field, in the same line of the form.
+    // Put the button next to the keys field, in the same form row.
     auto* box = keys.parentWidget();
     auto* column = qobject_cast<QVBoxLayout*>(box->layout());
     auto* line = new QHBoxLayout;
@@ -246,7 +247,7 @@ void ConnectionForm::fill(const ClusterProfile& profile) {
     setAdvancedVisible(needsAdvanced(settings));
 }
 
-/// A file may name one that is not among ours.
+/// Selects `color`, adding it to the list if the profile file uses a custom color.
 void ConnectionForm::fillColor(const QString& color) {
     QComboBox& colors = *m_identity.color;
     int index = color.isEmpty() ? 0 : colors.findData(color);
@@ -274,7 +275,7 @@ void ConnectionForm::onSaved(const QString& name) {
 ClusterProfile ConnectionForm::profile() const {
     ClusterProfile profile;
     profile.name = m_identity.name->text().simplified();
-    // The first one is the theme's own, which a file does not name.
+    // The first color is the default, which is not written to the profile file.
     profile.color = m_identity.color->currentIndex() <= 0
                         ? QString()
                         : m_identity.color->currentData().toString();
@@ -323,7 +324,7 @@ void ConnectionForm::validate() {
     const QString empty = !seeds.value.isEmpty() ? QString()
                           : joins ? tr("Empty starts a cluster of one that others can join")
                                   : tr("Reading begins at a member: give an address");
-    // What has not been typed yet is missing, not wrong.
+    // An empty field blocks connecting but is not marked as an error.
     if (setFieldStatus(Field::Seeds, seeds.error, empty) && !joins) {
         m_validationError = empty;
     }

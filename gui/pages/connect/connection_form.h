@@ -18,7 +18,7 @@ namespace swimscope::gui {
 class ModeSelector;
 class KeyStore;
 
-/// All that a saved connection says, as fields; beside each stands what is wrong with it.
+/// Form with all settings of a connection profile. Each field shows its own validation error.
 class ConnectionForm final : public QWidget {
     Q_OBJECT
 
@@ -26,26 +26,26 @@ public:
     enum class Field { Seeds, Name, Label, Keys, Bind, Advertise, Tags, Metadata };
 
     explicit ConnectionForm(KeyStore& vault, QWidget* parent = nullptr);
-    /// Without its id.
+    /// Fills the fields from `profile`. The profile's ID is ignored.
     void fill(const ClusterProfile& profile);
     void fillKeys(const QVector<QByteArray>& keys);
-    /// It stands in a file by now, under this name.
+    /// Updates the form after the profile has been saved under `name`.
     void onSaved(const QString& name);
-    /// As it stands in the fields, keys included and without an id.
+    /// Returns the profile as currently entered, including keys but without an ID.
     ClusterProfile profile() const;
     ConnectionSettings settings() const;
-    /// The first thing that is wrong, empty when one can connect.
+    /// Returns the first validation error, or an empty string if the settings are valid.
     const QString& validationError() const { return m_validationError; }
-    /// Somebody typed into the keys since they were filled in.
+    /// Returns whether the user has edited the keys since the form was filled.
     bool areKeysEdited() const { return m_keys.edited; }
     void setKeysEdited(bool edited) { m_keys.edited = edited; }
     QLineEdit& edit(Field field) const { return *m_fields[static_cast<std::size_t>(field)].edit; }
     void validate();
 
 Q_SIGNALS:
-    /// How the cluster is contacted.
+    /// Emitted when a setting that affects the connection changes.
     void settingsEdited();
-    /// Only what the saved connection is called and looks like.
+    /// Emitted when the profile's name, color or production flag changes.
     void identityEdited();
 
 private:
@@ -73,7 +73,7 @@ private:
     void addAdvanced();
     void changed();
     bool setFieldStatus(Field field, const QString& error, const QString& hint = {});
-    /// What only a member needs is off while the session is to read only.
+    /// Disables the fields that apply only to Join mode when another mode is selected.
     void updateModeFields();
     void fillColor(const QString& color);
     void fillAppChoices();
@@ -84,7 +84,7 @@ private:
     KeyStore& m_vault;
     struct Keys {
         bool edited = false;
-        /// The connection had some, and nobody has taken them away by hand.
+        /// The profile had keys and the user has not removed them.
         bool required = false;
     };
     Keys m_keys;
@@ -98,7 +98,7 @@ private:
     std::array<Row, 8> m_fields;
     QLabel* m_keyringWarning;
     Choice m_app;
-    /// What was chosen last; a contact level that cannot have it shows another one meanwhile.
+    /// The application selected last. It is remembered while the current mode does not support it.
     QString m_requestedApp;
     QPushButton* m_advanced;
     bool m_advancedVisible = true;

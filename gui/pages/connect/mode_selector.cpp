@@ -37,7 +37,8 @@ ModeSelector::ModeSelector(QWidget* parent) : QWidget(parent) {
         });
     }
     onLanguageChange(*this, [this] { retranslate(); });
-    // A form that is short of room takes it from texts that wrap, which then lose lines.
+    // Enforce a minimum height; otherwise a cramped form shrinks the wrapped labels and cuts off
+    // lines.
     onWidgetEvents(*this, {QEvent::Resize, QEvent::LayoutRequest},
                    [this, row] { setMinimumHeight(row->totalHeightForWidth(width())); });
     m_cards[0].button->setChecked(true);
@@ -86,7 +87,7 @@ void ModeSelector::refresh() {
 }
 
 bool ModeSelector::eventFilter(QObject* watched, QEvent* event) {
-    // The whole card is the button.
+    // A click anywhere on a card selects its radio button.
     if (event->type() == QEvent::MouseButtonRelease) {
         for (const Card& card : m_cards) {
             if (card.frame == watched) {

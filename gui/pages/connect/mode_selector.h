@@ -11,7 +11,8 @@ class QRadioButton;
 
 namespace swimscope::gui {
 
-/// The contact levels side by side, each with what the cluster will see of it.
+/// Row of cards for selecting the access mode. Each card explains what the cluster sees in that
+/// mode.
 class ModeSelector final : public QWidget {
     Q_OBJECT
 

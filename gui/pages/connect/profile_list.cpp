@@ -19,7 +19,7 @@ namespace {
 constexpr int kProfilesWidth = 208;
 constexpr int kSwatchSize = 10;
 
-/// The mark is a word of its own at the right end, so a row is a widget over the item.
+/// Creates the item widget for a profile. A widget is needed to right-align the production badge.
 QWidget* makeProfileRow(QWidget* parent, const ClusterProfile& profile, const QString& mark) {
     auto* row = new QWidget(parent);
     row->setObjectName(QStringLiteral("profileRow"));
@@ -114,7 +114,8 @@ QWidget* ProfileList::makeTools() {
 }
 
 void ProfileList::setSelectedId(const QString& id) {
-    // The list may be just telling of this choice, and has to outlive that.
+    // Skip the rebuild if nothing changed, because this may be called from the list's own selection
+    // signal.
     if (m_selectedId != id) {
         m_selectedId = id;
         rebuild();
@@ -132,7 +133,7 @@ void ProfileList::rebuild() {
     newItem->setSizeHint({0, height});
     m_list->setCurrentItem(newItem);
     for (const ClusterProfile& profile : m_store.profiles()) {
-        // The text is for the keyboard's search and for screen readers; the row paints it.
+        // The row widget paints the name, so the item carries only the text for screen readers.
         auto* item = new QListWidgetItem(m_list);
         item->setData(Qt::UserRole, profile.id);
         item->setData(Qt::AccessibleTextRole,

@@ -11,15 +11,15 @@ namespace swimscope::gui {
 
 class ProfileStore;
 
-/// What the connection dialog can edit: a new connection, and below it the saved clusters with
-/// name, colour and production. One of them is always chosen. Requests are signals; the list
-/// follows the store by itself.
+/// Profile list of the connection dialog: an entry for a new connection, followed by the saved
+/// profiles with their name, color and production badge. One entry is always selected. User actions
+/// are emitted as signals, and the list updates when the store changes.
 class ProfileList final : public QFrame {
     Q_OBJECT
 
 public:
     explicit ProfileList(const ProfileStore& store, QWidget* parent = nullptr);
-    /// Empty: the new connection.
+    /// Returns the ID of the selected profile, or an empty string for the new connection.
     QString selectedId() const { return m_selectedId; }
     void setSelectedId(const QString& id);
 

@@ -31,7 +31,8 @@ constexpr int kMinRecentRows = 2;
 constexpr std::array kDemoSizes = {3, 5, 20};
 constexpr std::array kLabSizes = {3, 20, 200};
 
-/// A label that keeps its icon in the theme's colour is not worth a class: a button draws it.
+/// Creates a card's icon. An inert button keeps the icon in the theme's color without needing a
+/// custom label class.
 QPushButton* makeCardIcon(QWidget* parent, const QString& name) {
     auto* button = makeButton(parent, name + QStringLiteral("CardIcon"), "flat");
     button->setIcon(icon(name, IconTone::Accent));
@@ -51,7 +52,8 @@ QHBoxLayout* makeTitleRow(QWidget* iconWidget, QLabel* title) {
     return row;
 }
 
-/// Gives way to what stands beside it; both ends of the name stay, which tell it apart.
+/// Label that shrinks to leave space for its neighbors. It elides in the middle, because the ends
+/// distinguish names.
 class ElidedNameLabel final : public QLabel {
 public:
     using QLabel::QLabel;
@@ -202,8 +204,8 @@ QWidget* WelcomePage::makeObserveCard() {
     m_recent = new QListWidget(card);
     m_recent->setObjectName(QStringLiteral("recentList"));
     m_recent->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    // The rows are as wide as the list is now, not as it was when they were made: a list lays them
-    // out anew for another width only when its words may wrap.
+    // QListWidget lays out its rows again after a resize only if word wrap is on. Without it, rows
+    // would keep their initial width.
     m_recent->setWordWrap(true);
     m_recentTitle->setBuddy(m_recent);
     m_noRecent = makeLabel(card, QStringLiteral("noRecent"), TypeRole::Small, "hint");
@@ -276,7 +278,7 @@ void WelcomePage::fillRecent() {
             (QStringList{recent.name} + recent.settings.seeds).join(QLatin1Char('\n'))));
         m_recent->setItemWidget(item, makeRecentRow(m_recent, recent, last));
     }
-    // In a low window the list scrolls, and nothing lies on it.
+    // In a short window, let the list shrink and scroll so that other widgets do not overlap it.
     const int rows = static_cast<int>(m_recents.size());
     m_recent->setMinimumHeight(height * qMin(rows, kMinRecentRows));
     m_recent->setMaximumHeight(height * rows);
@@ -286,7 +288,7 @@ void WelcomePage::fillRecent() {
 
 void WelcomePage::openRecent(int row) {
     if (row >= 0 && row < m_recents.size()) {
-        // The list may be made anew while the request is fulfilled.
+        // Emit a copy, because handling the request may rebuild the list.
         const RecentCluster selected = m_recents[row];
         Q_EMIT recentRequested(selected);
     }
@@ -388,7 +390,7 @@ void WelcomePage::setLessons(const QStringList& titles) {
     }
     m_lessonsTitle->setVisible(!titles.isEmpty());
     setTabOrderFromLayout(*this);
-    // Down the columns, as they are numbered.
+    // Tab moves down each column, in lesson order.
     for (int i = 1; i < m_lessonButtons.size(); ++i) {
         QWidget::setTabOrder(m_lessonButtons[i - 1], m_lessonButtons[i]);
     }

@@ -14,29 +14,30 @@ class QPushButton;
 
 namespace swimscope::gui {
 
-/// The first screen: read a cluster, go back to one, or open the lab or the demo, which need none.
+/// The start page. From here the user can observe a cluster, reopen a recent one, or start the lab
+/// or the demo, which need no cluster.
 class WelcomePage final : public QWidget {
     Q_OBJECT
 
 public:
     explicit WelcomePage(QWidget* parent = nullptr);
-    /// Where one was lately, and what was only saved; `now` in milliseconds since the epoch.
+    /// Sets the recently used and saved clusters. `now` is in milliseconds since the epoch.
     void setRecent(const QList<RecentCluster>& recent, qint64 now);
-    /// By their titles, in teaching order.
+    /// Sets the lesson titles, in teaching order.
     void setLessons(const QStringList& titles);
-    /// Why the typed address cannot be tried, until something else is typed.
+    /// Shows why the entered address is invalid, until the user edits it.
     void setError(const QString& message);
 
 Q_SIGNALS:
-    /// Read from a member, at once.
+    /// Emitted to start observing a cluster through `seed` right away.
     void observeRequested(const QString& seed);
-    /// The connection dialog, for all else.
+    /// Emitted to open the connection dialog, which offers all other options.
     void connectRequested();
     void recentRequested(const RecentCluster& recent);
     void demoRequested(int nodes);
-    /// A simulated cluster of so many.
+    /// Emitted to start a simulated cluster of `nodes` nodes.
     void labRequested(int nodes);
-    /// Counted from 0, in the order of setLessons.
+    /// `lesson` is a zero-based index into the titles passed to setLessons().
     void lessonRequested(int lesson);
     void openRunRequested();
     void newLabRequested();

@@ -13,7 +13,7 @@ using Verdict = poller::LinkProbed::Verdict;
 
 namespace {
 
-/// Measured before one of the two was gone.
+/// Opacity of links that were measured before one of their two nodes went down.
 constexpr double kStaleOpacity = 0.35;
 
 }  // namespace

@@ -5,16 +5,17 @@
 
 namespace swimscope::gui {
 
-/// Measured round trips: the row asks, the column is asked.
+/// Matrix of measured round-trip times. Rows are the probing nodes and columns are the targets.
 class ConnectivityMatrix final : public MatrixView {
     Q_OBJECT
 
 public:
     explicit ConnectivityMatrix(const ConnectivityModel& model, QWidget* parent = nullptr);
-    /// Takes the model's new order; the selected pair stays selected.
+    /// Adopts the model's new node order. The selected pair stays selected.
     void syncWithModel();
     QString cellText(int row, int column) const override;
-    /// "reaches it in 0.9 ms", "does not reach it", "not asked yet", translated.
+    /// Returns a translated description of a link, such as "reaches it in 0.9 ms", "does not reach
+    /// it" or "not asked yet".
     QString describeLink(int from, int to) const;
 
 protected:
@@ -32,7 +33,7 @@ private:
     QString m_to;
 };
 
-/// A barred circle: the way does not work.
+/// Paints the slashed circle that marks an unreachable link.
 void paintUnreachableMark(QPainter& painter, const QRectF& box);
 
 }  // namespace swimscope::gui

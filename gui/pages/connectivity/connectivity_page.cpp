@@ -24,13 +24,13 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kConnectivityBarHeight = 40;
-/// Two of them and what is odd take two lines.
+/// Maximum width of a node name, chosen so that two names and the description fit on two lines.
 constexpr int kAnomalyNameWidth = 100;
 constexpr int kSideWidth = 292;
 constexpr int kLegendHeight = 40;
 constexpr QSize kHeatSize(168, 26);
 
-/// The steps of the round trip, or one of the other marks of a cell.
+/// Legend item that shows either the round-trip color scale or one of the other cell marks.
 class LinkLegendMark final : public QWidget {
 public:
     enum Kind { Heat, Unreachable, NotMeasured, Unresponsive };
@@ -73,7 +73,7 @@ private:
         for (int i = 0; i < static_cast<int>(m_model.heatThresholds().size()); ++i) {
             const double step = m_model.heatThresholds()[static_cast<std::size_t>(i)];
             const QString text = QLocale().toString(step, 'f', step < 1 ? 2 : step < 10 ? 1 : 0);
-            // Steps that are the same in these digits are told once.
+            // Skip a label that rounds to the same text as the previous one.
             if (text != std::exchange(last, text)) {
                 painter.drawText(QRect(width() * (i + 1) / steps - 25, 11, 50, 15), Qt::AlignCenter,
                                  text);
@@ -215,7 +215,7 @@ QWidget* ConnectivityPage::makeLegend() {
         m_legendLabels << makeLabel(legend, QStringLiteral("linkKeyWord"), TypeRole::Small);
         row->addSpacing(8);
         row->addWidget(new LinkLegendMark(kind, m_model, legend));
-        // In a longer language they are shortened before they lie over each other.
+        // Let long translations shrink instead of overlapping.
         m_legendLabels.last()->setMinimumWidth(1);
         row->addWidget(m_legendLabels.last());
     }
@@ -242,8 +242,7 @@ TablePage::RowContext ConnectivityPage::rowContext() const {
 
 void ConnectivityPage::tick(qint64 now) {
     if (!isVisible()) {
-        return;  // The pair that is selected is one of an older table; refresh() comes with the
-                 // page.
+        return;  // The selection of a hidden page may be stale. showEvent() calls refresh().
     }
     m_now = now;
     showPair();

@@ -15,8 +15,9 @@ class PropertyGrid;
 class ConnectivityMatrix;
 class ConnectivityModel;
 
-/// Who reaches whom and how fast, measured by members for us; odd pairs first. It is one class
-/// because its matrix, its list and its sentence are about one choice.
+/// The Connectivity page: reachability and round-trip times between nodes, measured with indirect
+/// probes, and a list of anomalous links. Kept as one class because the matrix, the list and the
+/// details share one selection.
 class ConnectivityPage final : public QWidget, public TablePage {
     Q_OBJECT
 
@@ -27,7 +28,7 @@ public:
     ExportTable plainRows(Rows which) const override;
     RowContext rowContext() const override;
     void tick(qint64 now);
-    /// Why links cannot be measured now; empty when they can.
+    /// Sets the reason why links cannot be measured now. An empty string enables measuring.
     void setUnavailableReason(const QString& reason);
 
 Q_SIGNALS:
@@ -44,9 +45,9 @@ private:
     QWidget* makePanel();
     QWidget* makeLegend();
     void refresh();
-    /// Why there is no matrix.
+    /// Returns the text that explains why no matrix is shown.
     QString emptyText() const;
-    /// How many pairs are known, and of how many nothing could be learnt.
+    /// Returns the progress text: how many pairs were measured and how many could not be.
     QString progressText() const;
     void updateMeasureButtons();
     void updateAnomalyList();

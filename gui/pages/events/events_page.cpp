@@ -41,7 +41,7 @@ Glyph rowGlyph(const QModelIndex& index) {
     }
 }
 
-/// Kind with its glyph, the node's name strong, time and source set back.
+/// Paints an event row: the kind with its glyph, the node name in bold, and time and source dimmed.
 class EventDelegate final : public RowDelegate {
 public:
     using RowDelegate::RowDelegate;
@@ -126,7 +126,8 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : QWidget(parent),
     });
 }
 
-/// The table scrolls once more while it goes, and must not tell it to what is left of its view.
+/// Deletes the table first, because it emits a scroll signal during destruction that must not reach
+/// a partly destroyed page.
 EventsPage::~EventsPage() {
     delete m_table;
 }

@@ -14,8 +14,8 @@ namespace swimscope::gui {
 class EventLogModel;
 class FilterBar;
 
-/// What happened, newest at the bottom. Follows the tail until the person scrolls up; then a button
-/// counts what arrived since.
+/// The Events page: the event log with the newest event at the bottom. It scrolls automatically
+/// until the user scrolls up; a button then shows the number of new events.
 class EventsPage final : public QWidget, public TablePage {
     Q_OBJECT
 
@@ -46,7 +46,7 @@ private:
 
     EventLogModel& m_model;
     FilterBar* m_filter;
-    /// By EventLogModel::Group.
+    /// Indexed by EventLogModel::Group.
     QList<QToolButton*> m_groups;
     QTableView* m_table;
     QLabel* m_empty;

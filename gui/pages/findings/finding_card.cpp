@@ -53,7 +53,7 @@ QWidget* FindingCard::makeBody() {
     });
     for (QLabel* label : {m_title, m_evidence, m_advice}) {
         label->setWordWrap(true);
-        // What peers say is never taken for markup.
+        // Text received from peers must never be interpreted as markup.
         label->setTextFormat(Qt::PlainText);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
@@ -96,7 +96,7 @@ QWidget* FindingCard::makeFooter() {
     row->addWidget(m_mute);
     connect(m_show, &QPushButton::clicked, this, [this] {
         if (!m_nodes.isEmpty()) {
-            // A copy: showing the member may fill this card anew.
+            // Emit a copy, because showing the node may replace m_nodes.
             Q_EMIT nodeRequested(QString(m_nodes.first()));
         }
     });
@@ -127,11 +127,11 @@ void FindingCard::showFinding(const QModelIndex& finding, qint64 now) {
     m_evidence->setText(formatBulletList(evidence));
     m_evidenceTitle->setVisible(!evidence.isEmpty());
     m_advice->setText(finding.data(FindingsModel::AdviceRole).toString());
-    // Nobody has to do anything about what is over.
+    // A resolved finding needs no advice.
     m_advice->setVisible(until == 0 && !m_advice->text().isEmpty());
     m_adviceTitle->setVisible(until == 0 && !m_advice->text().isEmpty());
     m_nodes = finding.data(FindingsModel::NodesRole).toStringList();
-    // Some are about no single member.
+    // Some findings do not refer to a specific node.
     m_show->setVisible(!m_nodes.isEmpty());
     m_deadNodes = finding.data(FindingsModel::DeadNodesRole).value<DeadNodes>();
     RowMenu::updateAcknowledgeButton(*m_acknowledge, m_deadNodes);

@@ -12,27 +12,30 @@ namespace swimscope::gui {
 
 class GlyphLabel;
 
-/// One finding whole: the sentence, since when, what it rests on and what to do; below it what can
-/// be done from here. It is one class because all of it is about the finding that is chosen.
+/// Shows the details of one finding (title, start time, evidence and advice) with its action
+/// buttons. Kept as one class because every part refers to the selected finding.
 class FindingCard final : public QFrame {
     Q_OBJECT
 
 public:
     explicit FindingCard(QWidget* parent = nullptr);
-    /// A row of FindingsModel; `now` in milliseconds since the epoch gives its age.
+    /// Shows a row of FindingsModel. `now`, in milliseconds since the epoch, is used to compute the
+    /// finding's age.
     void showFinding(const QModelIndex& finding, qint64 now);
     void setCanPoll(bool can);
-    /// Whether agents are asked where members are only when a person says so.
+    /// Sets whether Serf agents are queried for node addresses only at the user's request.
     void setManualLookup(bool manual);
-    /// Whether it would raise an alert; without alerts there is nothing to mute.
+    /// Updates the Mute button. It is hidden unless `available` is true, because there is nothing
+    /// to mute without desktop alerts.
     void setMute(bool available, bool muted);
 
 Q_SIGNALS:
     void nodeRequested(const QString& name);
     void pollRequested();
-    /// It is about links, which no table tells of.
+    /// Emitted instead of pollRequested() for a finding about links, which member lists cannot
+    /// confirm.
     void measureRequested();
-    /// Agents may be asked where the finding's members are.
+    /// Emitted when the user asks to query Serf agents for the addresses of the finding's nodes.
     void lookupRequested();
     void copyRequested();
     void acknowledgeRequested(const QStringList& nodes, bool acknowledged);

@@ -29,8 +29,8 @@ constexpr int kFindingGlyphSize = 16;
 constexpr int kTextLeft = 42;
 constexpr int kDividerHeight = 34;
 
-/// Mark and sentence, below it the word and how long it has been so. Above the first one that is
-/// over stands what the rest of the list is.
+/// Paints a finding's glyph and title, with its severity and times below. A section header precedes
+/// the first resolved finding.
 class FindingDelegate final : public QStyledItemDelegate {
 public:
     FindingDelegate(const FindingsModel& model, QObject* parent)
@@ -263,7 +263,8 @@ void FindingsPage::refresh() {
     tick(QDateTime::currentMSecsSinceEpoch());
 }
 
-/// Rows that are not wanted are hidden; the chosen one goes to the first that is left.
+/// Hides the rows that do not match the status filter. If the selected row is hidden, selects the
+/// first visible one.
 void FindingsPage::applyFilter() {
     const int activeCount = m_model.activeCount();
     int first = -1;
@@ -298,7 +299,8 @@ void FindingsPage::showSelected() {
                     m_isMuted && m_isMuted(index.data(FindingsModel::KeyRole).toString()));
 }
 
-/// Whoever comes back to the page looks for what is wrong now, and not for what was.
+/// Selects the first active finding if a resolved one was selected, because a returning user most
+/// likely wants the current problems.
 void FindingsPage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     if (selectedRow() >= m_model.activeCount() && m_model.activeCount() > 0 &&

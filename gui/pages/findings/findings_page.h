@@ -14,7 +14,8 @@ namespace swimscope::gui {
 class FindingCard;
 class FindingsModel;
 
-/// What is not as it should be, what was, and the chosen finding with evidence and advice.
+/// The Findings page: a list of active and resolved findings, and the selected finding's evidence
+/// and advice.
 class FindingsPage final : public QWidget, public TablePage {
     Q_OBJECT
 
@@ -26,13 +27,14 @@ public:
     QListView& list() { return *m_list; }
     ExportTable plainRows(Rows which) const override;
     RowContext rowContext() const override;
-    /// For a ticket.
+    /// Returns the selected finding as plain text, suitable for a ticket.
     QString selectedText() const override;
     void tick(qint64 now);
     void setCanPoll(bool can);
-    /// As FindingCard's.
+    /// See FindingCard::setManualLookup().
     void setManualLookup(bool manual);
-    /// Answers whether alerts about a finding are muted; none: there are no alerts.
+    /// Sets the function that returns whether a finding's alerts are muted. Null means that alerts
+    /// are disabled.
     void setMutePredicate(std::function<bool(const QString& key)> isMuted);
 
 Q_SIGNALS:
@@ -41,7 +43,7 @@ Q_SIGNALS:
     void measureRequested();
     void lookupRequested();
     void acknowledgeRequested(const QStringList& nodes, bool acknowledged);
-    /// By findingKey().
+    /// `key` is the finding's findingKey().
     void muteRequested(const QString& key, bool mute);
 
 protected:

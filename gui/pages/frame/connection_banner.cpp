@@ -23,19 +23,19 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kStripHeight = 30;
-/// With two lines, for a reason that has to be read.
+/// Height with two lines, used when an explanation must be shown in full.
 constexpr int kTallHeight = 46;
 constexpr int kEdgeWidth = 6;
 constexpr int kTrackingPercent = 106;
 constexpr int kHatchWidth = 10;
 constexpr float kHatchOpacity = 0.35F;
 
-/// A shorter name says nothing.
+/// The node name is never elided below this width, to keep it recognizable.
 constexpr int kMinNameWidth = 90;
 
 using Phase = SessionStatus::Phase;
 
-/// The width that the text needs in as many lines.
+/// Returns the width that `richText` needs to fit on `lines` lines.
 int richTextWidth(const QString& richText, const QFont& font, int lines) {
     QTextDocument document;
     document.setDocumentMargin(0);
@@ -89,7 +89,7 @@ ConnectionBanner::ConnectionBanner(const SessionStatus& status, QWidget* parent)
     });
     connect(&status, &SessionStatus::changed, this, &ConnectionBanner::refresh);
     refresh();
-    // The icon is a picture in the strip's colour, so a new theme has to be told to it.
+    // The icon is a pixmap in the banner's color, so it must be redrawn when the theme changes.
     onWidgetEvents(*this, {QEvent::LanguageChange, QEvent::StyleChange}, [this] { refresh(); });
     onWidgetEvents(*m_description, {QEvent::Resize}, [this] { fitDescription(); });
 }
@@ -144,7 +144,8 @@ QString ConnectionBanner::modeLabel() const {
     return parts.value(static_cast<int>(m_status.phase()));
 }
 
-/// Joining is a state that is followed, and no event of the past.
+/// Returns the label for the current connection state, which can change again after a successful
+/// join.
 QString ConnectionBanner::joinStateLabel() const {
     using Kind = events::ConnectionState::Kind;
     switch (m_status.connectionState().kind) {
@@ -227,7 +228,7 @@ QString ConnectionBanner::description(const QString& localName) const {
     return tr("no cluster is touched");
 }
 
-/// Who lists us is what makes us a member, so it stands before what follows from it.
+/// Describes the local node's membership: first how many peers list it, then the consequences.
 QString ConnectionBanner::membershipText(const QString& name) const {
     const events::ConnectionState& state = m_status.connectionState();
     const QString since = TextFormat::shortTime(m_status.connectionStateSince());
@@ -388,7 +389,7 @@ void ConnectionBanner::paintEvent(QPaintEvent*) {
     painter.fillRect(QRect(0, 0, kEdgeWidth, height()), clusterMarkColor(current));
 }
 
-/// The cluster's own colour.
+/// Returns the color of the banner's left edge, which identifies the cluster.
 QColor ConnectionBanner::clusterMarkColor(const BannerStyle& current) const {
     if (m_status.demo() || m_status.lab() != LabKind::None) {
         return theme().s3;

@@ -11,8 +11,9 @@ namespace swimscope::gui {
 
 class SessionStatus;
 
-/// The strip that never lies about contact: what we are to the cluster, what it sees of us, whether
-/// this window may send. Always there while a session's data is on screen.
+/// Banner that shows how Swimscope is attached to the cluster: the mode, what the cluster can see
+/// of Swimscope, and whether sending is allowed. It is visible whenever a session's data is on
+/// screen.
 class ConnectionBanner final : public QFrame {
     Q_OBJECT
 
@@ -20,11 +21,11 @@ public:
     explicit ConnectionBanner(const SessionStatus& status, QWidget* parent = nullptr);
     bool isSendingAllowed() const;
     void setSendingAllowed(bool allowed);
-    /// The profile's colour, as it stores it, and whether it is marked production.
+    /// Sets the profile's color, in its stored form, and its production flag.
     void setCluster(const QString& color, bool production);
-    /// What a lab is made of, in a few words.
+    /// Sets a short description of the running lab.
     void setNote(const QString& note);
-    /// The ages in it have grown.
+    /// Refreshes the ages shown in the banner.
     void tick();
     QSize sizeHint() const override;
 
@@ -45,17 +46,18 @@ private:
     };
 
     void refresh();
-    /// With our own name as it is to be shown.
+    /// Returns the description of the connection, using `localName` for the local node.
     QString description(const QString& localName) const;
-    /// A narrow window shortens our name first, and then leaves out whole words.
+    /// Fits the description to the available width by first eliding the local node's name and then
+    /// dropping whole words.
     void fitDescription();
     QString modeLabel() const;
     QString responseSummary() const;
     QString joinStateLabel() const;
-    /// Others list us.
+    /// Returns whether peers list the local node as a member.
     bool isJoined() const;
     QString membershipText(const QString& name) const;
-    /// Figures at the end of the strip.
+    /// Returns the metrics text at the right end of the banner.
     QString metricsText() const;
     QString metricsTooltip() const;
     Mode mode() const;

@@ -19,7 +19,7 @@ namespace {
 
 constexpr int kConsoleLineHeight = 20;
 
-/// Typed lines carry a prompt, failures their own colour and an exclamation mark.
+/// Paints input lines with a prompt, and errors in the error color with an exclamation mark.
 class LineDelegate final : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -134,8 +134,7 @@ bool ConsoleView::onInputKey(int key) {
             navigateHistory(-1);
             return true;
         case Qt::Key_Tab:
-            // An empty line has nothing to complete: there Tab moves on, so the focus is never
-            // trapped.
+            // On an empty line, let Tab move the focus so that the console never traps it.
             if (m_input->text().isEmpty()) {
                 return false;
             }

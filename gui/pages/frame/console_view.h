@@ -11,13 +11,14 @@ class QListView;
 
 namespace swimscope::gui {
 
-/// The headless commands in the window: up and down walk the typed lines, Tab completes, typing in
-/// the log goes to the input.
+/// Console that runs CLI commands inside the GUI. Up and Down browse the history, Tab completes,
+/// and text typed in the log goes to the input line.
 class ConsoleView final : public QFrame {
     Q_OBJECT
 
 public:
-    /// Completions of the last word of the line up to the cursor, asked at Tab.
+    /// Returns completions for the last word of `line`, the text up to the cursor. Called when Tab
+    /// is pressed.
     using Completer = std::function<ConsoleCompletion(const QString& line)>;
 
     explicit ConsoleView(ConsoleModel& model, QWidget* parent = nullptr);
@@ -43,7 +44,7 @@ private:
     QLabel* m_prompt;
     QLineEdit* m_input;
     QLabel* m_candidates;
-    /// Distance from the end of the history; 0 is the line being typed.
+    /// Offset from the end of the history; 0 is the line being edited.
     int m_historyOffset = 0;
     QString m_draft;
 };

@@ -18,7 +18,7 @@ namespace {
 constexpr int kEvidenceMinWindowHeight = 700;
 constexpr int kMinBannerHeight = 60;
 
-/// As high as its widget wants to be; where the window has no room for that, one scrolls.
+/// Scroll area that takes the height of its widget and scrolls only if the window is too small.
 class FittingScrollArea final : public QScrollArea {
 public:
     using QScrollArea::QScrollArea;
@@ -84,7 +84,7 @@ void FailureBanner::refresh() {
     if (failure == nullptr) {
         m_dismissed = {};
     } else {
-        // In a low window the view below needs the room; the evidence is one press away.
+        // Collapse the evidence in a short window to leave space for the page below.
         if (isHidden()) {
             m_panel->setEvidenceVisible(window()->height() >= scaled(kEvidenceMinWindowHeight));
         }

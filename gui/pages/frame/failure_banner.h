@@ -13,14 +13,14 @@ namespace swimscope::gui {
 class SessionStatus;
 class DiagnosisPanel;
 
-/// Why a contact fails, above the view: the doctor's sentence, its evidence, the fix, and what one
-/// can do about it. Goes by itself when the contact works.
+/// Banner above the page that explains a connection failure: the diagnosis, its evidence, the
+/// suggested fix and action buttons. It hides itself once the connection works.
 class FailureBanner final : public QWidget {
     Q_OBJECT
 
 public:
     explicit FailureBanner(const SessionStatus& status, QWidget* parent = nullptr);
-    /// The doctor is at work.
+    /// Sets whether a connection diagnosis is running.
     void setDiagnosing(bool diagnosing);
 
 Q_SIGNALS:

@@ -34,7 +34,8 @@ struct HeadlineColors {
     QColor text;
 };
 
-/// Health is quiet; only what is wrong has a ground of its own.
+/// Returns the colors for a headline level. Only warning and critical levels have a tinted
+/// background.
 HeadlineColors headlineColors(Level level) {
     const Theme& t = theme();
     switch (level) {

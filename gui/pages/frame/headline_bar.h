@@ -10,17 +10,18 @@ namespace swimscope::gui {
 
 class FindingsModel;
 
-/// The whole cluster in one sentence, below the strip on every page: a mark and a ground that say
-/// how grave it is, the sentence, since when, and where it is best seen. Pressed, it asks to be
-/// shown there. A button acknowledges the dead nodes that the sentence names. It takes a second
-/// line for a long sentence, and no room while nothing is known.
+/// One-sentence cluster summary, shown on every page below the connection banner. The glyph and
+/// background show the severity, and the text is followed by the start time and a link to the most
+/// relevant page. Clicking the bar requests that page. A button acknowledges the dead nodes that
+/// the summary names. The bar wraps to a second line if needed and is hidden until the status is
+/// known.
 class HeadlineBar final : public QAbstractButton {
     Q_OBJECT
 
 public:
     explicit HeadlineBar(const FindingsModel& model, QWidget* parent = nullptr);
     QSize sizeHint() const override;
-    /// The sentence as it is painted, a line each; what has no room is elided.
+    /// Returns the lines of the summary as painted. Text that does not fit is elided.
     QStringList lines() const;
 
 Q_SIGNALS:
@@ -34,10 +35,10 @@ private:
     void refresh();
     void fitHeight();
     void placeAcknowledgeButton();
-    /// Room for the sentence, between the mark and what stands at the right.
+    /// Returns the area for the summary text, between the glyph and the items on the right.
     QRect textRect() const;
     QString targetPageName() const;
-    /// What the place takes at the right edge.
+    /// Returns the width of the page link at the right edge.
     int targetLinkWidth() const;
 
     const FindingsModel& m_model;

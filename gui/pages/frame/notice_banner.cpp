@@ -46,7 +46,7 @@ void NoticeBanner::refresh() {
     if (text.isEmpty()) {
         m_dismissed.clear();
     }
-    // What the doctor says of the same failure says more, and stands right above.
+    // Hide a warning while the failure banner above explains the same problem in more detail.
     const bool coveredByFailure = m_status.failure() != nullptr && !isError;
     setVisible(!text.isEmpty() && text != m_dismissed && !coveredByFailure);
 }

@@ -10,8 +10,8 @@ namespace swimscope::gui {
 class GlyphLabel;
 class SessionStatus;
 
-/// A lasting condition of the session above the view: a seed that does not answer, a doubtful
-/// address. Dismissed, it stays away until there is something else to say.
+/// Banner above the page for a persistent session condition, such as an unresponsive seed or a
+/// questionable address. Once dismissed, it stays hidden until the notice changes.
 class NoticeBanner final : public QFrame {
     Q_OBJECT
 

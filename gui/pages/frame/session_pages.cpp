@@ -36,7 +36,7 @@ namespace {
 
 constexpr int kConsoleBarHeight = 30;
 
-/// To the first of its kind that one sees.
+/// Focuses the first visible child of type `View`. Returns false if there is none.
 template <typename View>
 bool focusFirstVisible(const QWidget& page) {
     for (View* view : page.findChildren<View*>()) {

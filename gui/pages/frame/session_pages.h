@@ -25,7 +25,7 @@ class SelectionSummary;
 class SessionStatus;
 class TablePage;
 
-/// What the pages show; all of it outlives them.
+/// The models that the pages display. All of them must outlive the pages.
 struct PageModels {
     NodeTableModel& nodes;
     MemberViewsModel& memberViews;
@@ -36,8 +36,8 @@ struct PageModels {
     const SessionStatus& status;
 };
 
-/// The middle of the window during a session: notice, the chosen view, the line about the selected
-/// node, and the bar that opens the console.
+/// Central area of the window during a session: the banners, the current page, the summary of the
+/// selected node and the bar that opens the console.
 class SessionPages final : public QWidget {
     Q_OBJECT
 
@@ -53,20 +53,20 @@ public:
     SelectionSummary& summary() { return *m_summary; }
     FailureBanner& failure() { return *m_failure; }
     RowMenu& rowMenu() { return *m_rowMenu; }
-    /// The parent for further views. A widget that changes its parent is styled anew with all that
-    /// is in it, so that a page made elsewhere costs much of the program's start.
+    /// Returns the parent for additional pages. Create pages directly under it, because reparenting
+    /// restyles the whole widget tree and slows down startup.
     QStackedWidget& views() { return *m_stack; }
-    /// Behind those that are there; its number is the next one of SideBar::View.
+    /// Appends a page. Its index must be the next value of SideBar::View.
     void addView(QWidget* view);
-    /// A value of SideBar::View.
+    /// Shows a page. `view` is a value of SideBar::View.
     void setView(int view);
     int view() const;
     QWidget* current() const;
-    /// The shown view; null when it has no rows.
+    /// Returns the current page, or null if it is not a TablePage.
     TablePage* table() const;
-    /// Without the lines below the view.
+    /// Hides or shows the console bar below the page.
     void setFooterHidden(bool hidden);
-    /// Gives the keyboard to what the shown view is about.
+    /// Gives keyboard focus to the main widget of the current page.
     void focusView();
     void setConsoleOpen(bool open);
 

@@ -113,7 +113,7 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
     m_activityTitle =
         makeLabel(this, QStringLiteral("railWire"), TypeRole::TinyStrong, "secondary");
     m_learnTitle = makeLabel(this, QStringLiteral("railLearn"), TypeRole::TinyStrong, "secondary");
-    // Margins of a hidden label do not survive a change of the style sheet.
+    // Use an indent, because a hidden label loses its margins when the style sheet changes.
     for (QLabel* title : {m_clusterTitle, m_activityTitle, m_learnTitle}) {
         title->setIndent(16);
         title->setMinimumHeight(scaled(kSectionTitleHeight));

@@ -11,13 +11,14 @@ class QLabel;
 
 namespace swimscope::gui {
 
-/// One line of the rail: icon, word, badge; the checked one carries a bar and a tint.
+/// One entry of the sidebar, with an icon, a label and a badge. The checked entry has an accent bar
+/// and a tinted background.
 class SideBarItem final : public QAbstractButton {
     Q_OBJECT
 
 public:
     SideBarItem(const QString& objectName, const QString& iconName, QWidget* parent);
-    /// With a mark the badge has its shape and colour.
+    /// Sets the badge count. If `mark` is given, the badge shows that glyph and its color.
     void setBadge(int count, std::optional<Glyph> mark = {});
     int badge() const { return m_badge; }
     void setCompact(bool compact);
@@ -35,7 +36,8 @@ private:
     bool m_compact = false;
 };
 
-/// The left rail: one item a view. Compact it shows icons only and names in tooltips.
+/// Navigation bar on the left, with one item per page. In compact mode it shows only icons, with
+/// names in tooltips.
 class SideBar final : public QFrame {
     Q_OBJECT
 
@@ -46,7 +48,8 @@ public:
     void setView(int view);
     int view() const;
     void setBadge(int view, int count, std::optional<Glyph> mark = {});
-    /// A lab has a view more, and none of those that measure a cluster of others.
+    /// In a lab, shows the Lab page and hides the Connectivity and Findings pages, which apply only
+    /// to real clusters.
     void setLab(bool lab);
     bool isAvailable(int view) const;
     void setCompact(bool compact);

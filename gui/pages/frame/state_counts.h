@@ -9,16 +9,17 @@ namespace swimscope::gui {
 
 class NodeTableModel;
 
-/// "21 alive 1 suspect 1 dead 1 left" with glyphs, at the right of the tool bar; compact without
-/// the words. What is rare (disputed, unknown) is counted only where there is any. While nobody
-/// answers us the marks have no colours, and the time as of which they are true stands beside them.
+/// Toolbar widget that shows the number of nodes in each state with glyphs, such as "21 alive 1
+/// suspect 1 dead 1 left". Compact mode omits the state names. Disputed and unknown appear only if
+/// their count is not zero. While the connection is lost, the glyphs are gray and the time of the
+/// last data is shown.
 class StateCounts final : public QWidget {
     Q_OBJECT
 
 public:
     explicit StateCounts(const NodeTableModel& model, QWidget* parent = nullptr);
     void setCompact(bool compact);
-    /// What a screen reader says and the tooltip shows.
+    /// Returns the text for the tooltip and screen readers.
     QString summaryText() const;
     QSize sizeHint() const override;
 
@@ -26,9 +27,10 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    /// States that are shown now.
+    /// Returns the states whose counts are displayed.
     std::vector<MemberState> visibleStates() const;
-    /// "as of 10:42"; empty while somebody answers.
+    /// Returns a text such as "as of 10:42" while the connection is lost, and an empty string
+    /// otherwise.
     QString staleSinceText() const;
     void refresh();
 

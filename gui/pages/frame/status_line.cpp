@@ -103,7 +103,7 @@ QString StatusLine::connectionText() const {
                                : nonMemberText();
 }
 
-/// What our node is while it runs and is no member.
+/// Returns the status text for a local node that is running but is not a cluster member.
 QString StatusLine::nonMemberText() const {
     switch (m_status.connectionState().kind) {
         case events::ConnectionState::Kind::Refused:

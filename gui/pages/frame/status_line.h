@@ -8,15 +8,16 @@ namespace swimscope::gui {
 class NodeTableModel;
 class SessionStatus;
 
-/// The status bar's content: who we are, how much is shown, what flows, what was lost.
+/// Contents of the status bar: the connection state, the node count, traffic rates, and dropped and
+/// rejected counts.
 class StatusLine final : public QWidget {
     Q_OBJECT
 
 public:
     StatusLine(const SessionStatus& status, const NodeTableModel& nodes, QWidget* parent = nullptr);
-    /// Stands in the first place while something takes its time; empty takes it away.
+    /// Shows a progress message in place of the connection state. An empty string removes it.
     void setProgress(const QString& text);
-    /// The same about something that is done, for ten seconds.
+    /// Like setProgress(), but removes the message after ten seconds.
     void showTemporaryMessage(const QString& message);
 
 private:

@@ -22,7 +22,7 @@ namespace {
 constexpr int kDetailsPanelWidth = 292;
 constexpr int kPanelTitleHeight = 32;
 
-/// The marks of the matrix that are no state.
+/// Legend icon for a matrix mark that is not a state glyph.
 class LegendMark final : public QWidget {
 public:
     enum Kind { Dot, Self, Box, Absent, Missing, Changed };
@@ -122,7 +122,7 @@ QWidget* CellDetailsPanel::makeCell() {
         makeButton(cell, QStringLiteral("beliefShowNode"), nullptr, QStringLiteral("nodes"));
     connect(m_showNode, &QPushButton::clicked, this, [this] {
         if (m_facts) {
-            // A copy: showing the member may fill this panel anew.
+            // Emit a copy, because showing the node may replace m_facts.
             Q_EMIT nodeRequested(QString(m_facts->node));
         }
     });

@@ -13,7 +13,7 @@ namespace swimscope::gui {
 class PropertyGrid;
 class GlyphLabel;
 
-/// The chosen cell in words, and the key to the matrix.
+/// Side panel that shows the details of the selected matrix cell and the legend of the matrix.
 class CellDetailsPanel final : public QFrame {
     Q_OBJECT
 

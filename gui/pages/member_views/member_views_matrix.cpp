@@ -14,13 +14,13 @@ namespace {
 
 constexpr double kCellGlyphSize = 12;
 
-/// Cells from this width on, at the design's size, name the incarnation beside the mark.
+/// Minimum cell width, at 100% zoom, for showing the incarnation next to the state mark.
 constexpr int kWideCellWidth = 44;
 constexpr int kMarkShift = 11;
 constexpr int kGroupTitleHeight = 22;
 constexpr double kPastColumnOpacity = 0.45;
 
-/// Agreement is quiet: alive has no ground of its own.
+/// Returns the cell background for a state. Alive cells have none, so that other states stand out.
 QColor stateTint(poller::ReportedState reported) {
     return reported == poller::ReportedState::Alive ? QColor()
                                                     : stateColors(toMemberState(reported)).tint;
@@ -64,7 +64,7 @@ void MemberViewsMatrix::syncWithModel() {
     std::vector<int> columnBreaks;
     for (const PartitionBlock& group : m_model.groups()) {
         if (group.rows > 0) {
-            // Also before the first row: an island's title stands in its gap.
+            // The first row needs a gap too, because the group's title is drawn in the gap.
             rowBreaks.push_back(group.firstRow);
             rowBreaks.push_back(group.firstRow + group.rows);
         }
@@ -181,7 +181,8 @@ void MemberViewsMatrix::paintEntry(QPainter& painter, const QRect& cell, int row
     if (reported == nullptr) {
         painter.setPen(theme().text3);
         if (m_model.isPartial(column)) {
-            // What a partial answer does not name may only be missing from it.
+            // A node that is absent from a partial response may still be in the observer's member
+            // list.
             painter.setFont(typeFont(TypeRole::Tiny));
             return painter.drawText(cell, Qt::AlignCenter, QStringLiteral("?"));
         }

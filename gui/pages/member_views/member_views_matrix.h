@@ -9,8 +9,8 @@
 
 namespace swimscope::gui {
 
-/// The matrix of beliefs: rows are observed, columns observe. Right of a row stands what is
-/// concluded of its member.
+/// Matrix of reported states, with one row per observed node and one column per observer. The
+/// node's verdict is shown to the right of each row.
 class MemberViewsMatrix final : public MatrixView {
     Q_OBJECT
 
@@ -20,9 +20,9 @@ public:
     explicit MemberViewsMatrix(const MemberViewsModel& model, QWidget* parent = nullptr);
     void setMode(Mode mode);
     Mode mode() const { return m_mode; }
-    /// What ages is told at `now`, milliseconds since the epoch.
+    /// Sets the current time used to display ages, in milliseconds since the epoch.
     void tick(qint64 now);
-    /// Takes the model's new order; the selected pair stays selected.
+    /// Adopts the model's new row and column order. The selected node and observer stay selected.
     void syncWithModel();
     QString cellText(int row, int column) const override;
 
@@ -38,7 +38,7 @@ protected:
     QString rowNoteTitle() const override { return tr("verdict"); }
     QString columnNoteTitle() const override { return tr("answer age, s"); }
     void paintOverlay(QPainter& painter) override;
-    /// Room for a mark and an incarnation.
+    /// Large enough for a state mark and an incarnation number.
     QSize maxCellSize() const override { return {72, 30}; }
 
 private:
@@ -46,7 +46,7 @@ private:
     void paintState(QPainter& painter, const QRect& cell, const poller::ViewRow& reported,
                     bool self, bool changed);
     void paintMetadata(QPainter& painter, const QRect& cell, bool differs);
-    /// Shapes are drawn once and then copied.
+    /// Returns the pixmap of a state mark, which is rendered once and then cached.
     const QPixmap& cachedMark(poller::ReportedState reported, bool self);
 
     const MemberViewsModel& m_model;

@@ -145,8 +145,7 @@ TablePage::RowContext MemberViewsPage::rowContext() const {
 
 void MemberViewsPage::tick(qint64 now) {
     if (!isVisible()) {
-        return;  // The cell that is selected is one of an older table; refresh() comes with the
-                 // page.
+        return;  // The selection of a hidden page may be stale. showEvent() calls refresh().
     }
     m_now = m_model.referenceTime(now);
     m_matrix->tick(m_now);

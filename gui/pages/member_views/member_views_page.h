@@ -16,24 +16,27 @@ class CellDetailsPanel;
 class MemberViewsMatrix;
 class MemberViewsModel;
 
-/// Who believes what of whom: the matrix, what it shows, and the chosen cell in words.
+/// The Member views page: the matrix of reported states, its display options and the details of the
+/// selected cell.
 class MemberViewsPage final : public QWidget, public TablePage {
     Q_OBJECT
 
 public:
     explicit MemberViewsPage(MemberViewsModel& model, QWidget* parent = nullptr);
     MemberViewsMatrix& matrix() { return *m_matrix; }
-    /// Chooses the row, in the column of the first observer that does not hold it alive.
+    /// Selects the node's row, in the column of the first observer that does not report the node as
+    /// alive.
     void selectNode(const QString& name);
-    /// Chooses a cell, also one that the filter hides; without an observer as selectNode().
+    /// Selects a cell, turning the filter off if it hides the node. Falls back to selectNode() if
+    /// the observer is unknown.
     void selectCell(const QString& node, const QString& observer);
     ExportTable plainRows(Rows which) const override;
     RowContext rowContext() const override;
-    /// What ages is told at `now`, milliseconds since the epoch.
+    /// Sets the current time used to display ages, in milliseconds since the epoch.
     void tick(qint64 now);
-    /// A session that reads may be asked to read again.
+    /// Enables the buttons that request a new poll. Only a polling session supports this.
     void setCanPoll(bool can);
-    /// What a lesson says of what is seen here; empty for nothing.
+    /// Sets a lesson's caption for this page. An empty string hides the caption.
     void setCaption(const QString& caption);
 
 Q_SIGNALS:

@@ -34,8 +34,8 @@ constexpr int kEditorHeight = 112;
 constexpr int kCompactEditorHeight = 52;
 constexpr int kMinEditorHeight = 40;
 constexpr int kLabelWidth = 72;
-/// Heights in pixels at normal zoom, from which on there is room for a larger field, and for a line
-/// of its own that says how a message goes.
+/// Minimum page heights, in pixels at 100% zoom, for the large payload editor and for a separate
+/// delivery row.
 constexpr int kTallPageHeight = 560;
 constexpr int kShortPageHeight = 340;
 
@@ -131,7 +131,8 @@ QWidget* MessageComposer::makeTargetRow() {
     m_nodes->setMinimumWidth(200);
     m_nodes->setMaxVisibleItems(16);
     connect(m_toAll, &QRadioButton::toggled, this, [this](bool everyone) {
-        // What goes to everybody is not reliable; what goes to one is as it was chosen.
+        // Broadcasts are always best effort. Restore the previous choice when switching back to a
+        // single node.
         m_wasReliable = everyone ? m_deliveryButtons[0]->isChecked() : m_wasReliable;
         m_deliveryButtons[everyone || !m_wasReliable ? 1 : 0]->setChecked(true);
         refresh();
@@ -246,7 +247,8 @@ void MessageComposer::adaptToHeight(int pageHeight) {
         grid.removeWidget(delivery);
         low ? grid.addWidget(delivery, 0, 2) : grid.addWidget(delivery, 1, 1, 1, 2);
     }
-    // What stands below stays where it is when the two change places.
+    // Fix the row height so that the widgets below do not move when the event fields replace the
+    // delivery buttons.
     grid.setRowMinimumHeight(1, low ? 0 : m_deliveryButtons[0]->sizeHint().height());
     grid.setVerticalSpacing(low ? 6 : 10);
     grid.setContentsMargins(16, low ? 6 : 12, 16, low ? 6 : 12);
@@ -431,7 +433,8 @@ void MessageComposer::refresh() {
     m_unlock->setVisible(m_lock ? !m_lock->unlockLabel.isEmpty()
                                 : refused && !everyone && limits().broadcastIsUserEvent);
     m_size->setText(formatSize(size));
-    // Whoever has not begun to write, or may not send at all, has made no mistake.
+    // Do not style the text as an error if the user has not typed anything yet or sending is
+    // locked.
     const bool isInputError =
         !m_lock && !error.isEmpty() && (refused || !m_text->document()->isEmpty());
     setStyleProperty(
@@ -448,7 +451,7 @@ void MessageComposer::refresh() {
     m_send->setAccessibleDescription(error);
 }
 
-/// Ctrl+Enter sends, from each field that is written in.
+/// Sends the message when Ctrl+Enter is pressed in any text field.
 bool MessageComposer::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::KeyPress) {
         const auto* key = static_cast<QKeyEvent*>(event);

@@ -23,12 +23,13 @@ namespace swimscope::gui {
 
 class UserEventFields;
 
-/// Reads pairs of hexadecimal digits, blanks between them ignored; nothing on anything else.
+/// Parses pairs of hexadecimal digits, ignoring spaces between them. Returns nullopt for any other
+/// input.
 std::optional<QByteArray> parseHex(const QString& text);
 
-/// Writes one message: to whom, how, and the bytes. Says why it cannot be sent before it is tried.
-/// In a Serf cluster everybody gets a user event. It is one class because each choice decides what
-/// the others may be.
+/// Form for composing a message: recipient, delivery mode and payload. It explains in advance why a
+/// message cannot be sent. In a Serf cluster, a broadcast is sent as a user event. Kept as one
+/// class because each choice constrains the other choices.
 class MessageComposer final : public QFrame {
     Q_OBJECT
 
@@ -39,22 +40,24 @@ public:
     explicit MessageComposer(QWidget* parent = nullptr);
     /// Sets the possible recipients. The selected node stays selected if it is among them.
     void setNodes(const QStringList& names, const Applications& applications = {});
-    /// `node` empty is everyone; `event` is the name of a user event, which is for everyone.
+    /// Sets the recipient. An empty `node` selects a broadcast. `event` is the name of a user
+    /// event, which is always broadcast.
     void setTarget(const QString& node, const QString& event = {});
     void setContent(const QByteArray& payload);
-    /// False: the strip has locked sending, or there is no session; `reason` says which.
-    /// `way` names the button that leads out of it; empty: there is none.
+    /// Enables or disables sending. `reason` explains why sending is disabled: the connection
+    /// banner has locked it, or there is no session. `unlockLabel` is the text of the button that
+    /// resolves this; empty hides the button.
     void setAllowed(bool allowed, const QString& reason, const QString& unlockLabel = {});
     /// Sets the size limits without and with the Swimscope envelope.
     void setPayloadLimits(const MessageSizeLimits& raw, const MessageSizeLimits& envelope);
     void focusPayload();
-    /// Leaves the history what room there is on a page of this height.
+    /// Adapts the layout to the page height so that the message history keeps enough space.
     void adaptToHeight(int pageHeight);
-    /// Empty when the message can go.
+    /// Returns why the message cannot be sent, or an empty string if it can.
     QString validationError() const;
 
 Q_SIGNALS:
-    /// The way out was pressed.
+    /// Emitted when the user clicks the unlock button.
     void unlockRequested();
     void sendRequested(const OutgoingMessage& message);
 
@@ -63,7 +66,7 @@ protected:
 
 private:
     enum class DeliveryMode { Stream, Packet, Gossip, Event };
-    /// Why nothing can be sent, and what leads out of that.
+    /// The reason why sending is disabled, and the label of the button that enables it.
     struct Lock {
         QString reason;
         QString unlockLabel;
@@ -79,9 +82,9 @@ private:
     bool isConsulEvent() const;
     const MessageSizeLimits& limits() const;
     std::optional<QByteArray> payload() const;
-    /// What counts against the limit.
+    /// Returns the number of bytes that count against limit().
     int encodedSize(const QByteArray& payload) const;
-    /// Only of what could be sent now.
+    /// Returns the size limit of the selected delivery mode, in bytes.
     int limit() const;
     QString formatSize(int bytes) const;
     QString tooLongError() const;

@@ -26,7 +26,8 @@ namespace {
 constexpr int kMessagesBarHeight = 36;
 constexpr int kMessageGlyphSize = 14;
 
-/// Direction as an arrow and a word, a mark where sending failed, the payload in a fixed font.
+/// Paints a message row: the direction as an arrow and a label, an error glyph for failed sends,
+/// and the payload in a monospace font.
 class MessageDelegate final : public RowDelegate {
 public:
     using RowDelegate::RowDelegate;
@@ -89,7 +90,7 @@ MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
     for (const int width : {86, 62, 118, 96, 62, 400}) {
         m_table->setColumnWidth(column++, width);
     }
-    // The history gives way first.
+    // The history shrinks first when space is short.
     m_table->setMinimumHeight(1);
     m_empty = makeEmptyNote(*m_table, QStringLiteral("messagesEmpty"));
     auto* layout = makeColumn(this);
@@ -172,7 +173,7 @@ void MessagesPage::editAsNew() {
 }
 
 void MessagesPage::refresh() {
-    // Half a message sent again would be another one.
+    // A truncated message cannot be resent, because its content would differ.
     const bool truncated = m_table->currentIndex().data(MessageLogModel::TruncatedRole).toBool();
     m_edit->setEnabled(m_table->selectionModel()->hasSelection() && !truncated);
     m_edit->setToolTip(truncated ? tr("Only the beginning of this message was kept")

@@ -14,7 +14,8 @@ namespace swimscope::gui {
 class MessageComposer;
 class MessageLogModel;
 
-/// Composer above, history below; results claim nothing that nobody confirmed.
+/// The Messages page: the composer above the message history. The history reports a delivery only
+/// if it was confirmed.
 class MessagesPage final : public QWidget, public TablePage {
     Q_OBJECT
 

@@ -31,7 +31,7 @@ UserEventFields::UserEventFields(QWidget* parent) : QWidget(parent) {
 }
 
 QString UserEventFields::name() const {
-    // Handlers wait for the bare name, and a blank at its end is seen by nobody.
+    // Handlers match the exact name, and a trailing space would be invisible.
     return m_name->text().trimmed();
 }
 

@@ -8,8 +8,8 @@ class QLineEdit;
 
 namespace swimscope::gui {
 
-/// What a Serf user event has besides its payload: a name, by which agents call their handlers, and
-/// whether several of one name may become one.
+/// Input fields for a Serf user event besides its payload: the event name, which selects the
+/// agents' handlers, and the coalesce flag.
 class UserEventFields final : public QWidget {
     Q_OBJECT
 

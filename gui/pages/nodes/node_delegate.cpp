@@ -26,7 +26,7 @@ constexpr int kChipPadding = 4;
 constexpr int kChipGap = 4;
 constexpr int kNodeBarWidth = 26;
 constexpr int kBarHeight = 4;
-/// A shorter bar says nothing.
+/// A shorter bar would be unreadable.
 constexpr int kMinBarWidth = 10;
 constexpr double kStaleRowOpacity = 0.75;
 
@@ -80,7 +80,7 @@ double sparklineScale(const QModelIndex& index) {
     return model != nullptr ? model->sparklineScale() : 1.0;
 }
 
-/// Nobody answers us: what the row says was so, and may not be so any more.
+/// Returns whether the connection is lost, in which case the row may be out of date.
 bool isStale(const QModelIndex& index) {
     const auto* model = qobject_cast<const NodeTableModel*>(index.model());
     return model != nullptr && model->connectionLostSince();
@@ -118,7 +118,7 @@ QColor lossColor(Record record) {
     return theme().text2;
 }
 
-/// How many agree, in a number; in a bar too when they are not all.
+/// Paints the number of agreeing observers, plus a bar if some disagree.
 void paintAgreement(QPainter& painter, const QRect& content, Record record, const QString& text) {
     const bool differs = record.hasDisagreement();
     paintRunsRight(painter, content,
@@ -140,7 +140,8 @@ void paintAgreement(QPainter& painter, const QRect& content, Record record, cons
                QSizeF(bar.width() * record.agreeingCount() / record.observerCount(), kBarHeight)));
 }
 
-/// As many whole names as fit, then how many did not; who told us itself stands out.
+/// Paints as many suspecters' names as fit, followed by the count of the rest. Suspecters whose
+/// suspicion was received firsthand are bold.
 void paintSuspectedBy(QPainter& painter, const QRect& content, Record record) {
     QVector<TextRun> runs;
     int left = content.width();
@@ -156,7 +157,7 @@ void paintSuspectedBy(QPainter& painter, const QRect& content, Record record) {
         if (paintedCount > 0 && metrics.horizontalAdvance(text) + more > left) {
             break;
         }
-        // A single long name is cut rather than left out.
+        // Elide the first name instead of omitting it.
         const QString fits = paintedCount > 0 ? text : elideMiddle(text, font, left - more);
         runs.append({fits, firstHand ? theme().text : theme().text2, font});
         left -= metrics.horizontalAdvance(fits);
@@ -185,8 +186,8 @@ void paintChip(QPainter& painter, const QRect& chip, const QString& key, const Q
                {value, theme().text, typeFont(TypeRole::Tiny)}});
 }
 
-/// As many whole chips as fit, then how many did not. Where there is no room for the first one its
-/// value stands alone.
+/// Paints as many tag chips as fit, followed by the count of the rest. If the first chip does not
+/// fit, only its value is shown.
 void paintTags(QPainter& painter, const QRect& content, Record record) {
     const QFontMetrics metrics(typeFont(TypeRole::Tiny));
     int left = content.left();

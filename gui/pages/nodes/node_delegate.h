@@ -4,8 +4,9 @@
 
 namespace swimscope::gui {
 
-/// Paints a row of the nodes table: state by shape and word, the port of an address set back, RTT
-/// as sparkline and number, tags as chips. Agreement is quiet, doubt is loud.
+/// Paints a row of the node table: the state as a glyph and a label, the address with a dimmed
+/// port, the RTT as a sparkline and a number, and tags as chips. Disagreement and suspicion are
+/// highlighted.
 class NodeDelegate final : public RowDelegate {
     Q_OBJECT
 

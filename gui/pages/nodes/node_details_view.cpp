@@ -28,7 +28,7 @@ QHBoxLayout* makeHeadingRow(QLabel* title, QLabel* numbers) {
     row->addWidget(title);
     row->addStretch(1);
     row->addWidget(numbers);
-    // The details cannot be scrolled sideways.
+    // Let the label shrink, because the details do not scroll horizontally.
     numbers->setMinimumWidth(1);
     return row;
 }
@@ -183,7 +183,8 @@ void NodeDetailsView::showRecord(const NodeRecord& record) {
         reports.begin(), reports.end(),
         [](const ReportedStateRow& report) { return report.isResponding && report.listed; });
     if (record.observerCount() > 0) {
-        // To list it no more is to hold it for gone, and reads like the contrary of agreeing.
+        // If no observer lists the node any longer, "observers agree" would be misleading, so use a
+        // separate text.
         summary << (isListed ? tr("%1 of %2 observers agree")
                                    .arg(record.agreeingCount())
                                    .arg(record.observerCount())
@@ -196,13 +197,15 @@ void NodeDetailsView::showRecord(const NodeRecord& record) {
     showBanner(record);
     m_roundTrip->showNode(record, m_now);
     m_strip->setHistory(record.history, m_now);
-    // What one of many doubts is no state of its history.
+    // Count only suspicions in the state history; a suspicion by one of many observers is not part
+    // of it.
     const int suspicions = m_strip->suspicionCount();
     m_historyNumbers->setText(suspicions > 0 ? tr("%n suspicion(s)", nullptr, suspicions)
                                              : QString());
     m_properties->show(record);
     m_reportedStates->setReports(reports, m_now);
-    // A screen reader says a label's name in place of its text, so the name is the text.
+    // Screen readers read a label's accessible name instead of its text, so set the name to the
+    // text.
     for (QLabel* label : {m_name, m_summary}) {
         label->setAccessibleName(label->text());
     }

@@ -15,8 +15,8 @@ class StateHistoryBar;
 class ReportedStatesView;
 struct NodeRecord;
 
-/// The dock about one node: the sentence, then the numbers, then the evidence. It is one class
-/// because all of its parts tell of one node at one moment.
+/// Dock that shows one node's status summary, metrics and supporting evidence. Kept as one class
+/// because all sections describe the same node at the same time.
 class NodeDetailsView final : public QFrame {
     Q_OBJECT
 
@@ -24,12 +24,13 @@ public:
     explicit NodeDetailsView(const NodeTableModel& model, QWidget* parent = nullptr);
     void setNode(const QString& name);
     QString node() const { return m_node; }
-    /// Why nobody can be pinged, and why nothing can be sent at all; empty when it can.
+    /// Sets the reasons why pinging is unavailable and why nothing can be sent at all. An empty
+    /// string means available.
     void setUnavailableReasons(const QString& noPing, const QString& noSession) {
         m_noPingReason = noPing;
         m_noSessionReason = noSession;
     }
-    /// What is shown anew; `now` in milliseconds since the epoch.
+    /// Refreshes the view. `now` is in milliseconds since the epoch.
     void tick(qint64 now);
 
 Q_SIGNALS:
@@ -37,7 +38,8 @@ Q_SIGNALS:
     void messageRequested(const QString& name);
     void killRequested(const QString& name);
     void restartRequested(const QString& name);
-    /// What the observer says of the node is wanted in the Beliefs view; any observer when empty.
+    /// Emitted to show the state that `observer` reports for `node` on the Member views page. An
+    /// empty `observer` means any observer.
     void memberViewRequested(const QString& node, const QString& observer);
 
 private:
@@ -65,7 +67,7 @@ private:
     StateHistoryBar* m_strip;
     ReportedStatesView* m_reportedStates;
     NodeProperties* m_properties;
-    /// Why a button above it is off.
+    /// Explains why a footer button is disabled.
     QLabel* m_disabledReason;
     QPushButton* m_ping;
     QPushButton* m_message;

@@ -10,7 +10,7 @@
 namespace swimscope::gui {
 namespace {
 
-/// More of them are only listed among the observers.
+/// With more suspecters than this, they appear only in the list of observers.
 constexpr int kMaxSuspectersListed = 5;
 
 QString metadataText(const NodeRecord& record) {
@@ -20,7 +20,7 @@ QString metadataText(const NodeRecord& record) {
                                       : text;
 }
 
-/// What its application's state holds and nobody here can show: a line for each part.
+/// Returns one line for each part of the node's application state that Swimscope cannot decode.
 QString undecodedStateText(const NodeRecord& record) {
     QStringList lines;
     if (record.memberStatus) {
@@ -81,7 +81,8 @@ void NodeProperties::show(const NodeRecord& record) {
     for (const Suspecter& suspecter : record.suspectedBy) {
         suspecters << describeSuspecter(suspecter);
     }
-    // Many of them are only listed among the observers, above.
+    // A long list of suspecters is omitted here, because the list of observers above already shows
+    // them.
     const bool showSuspecters =
         record.observerCount() == 0 || record.suspecterCount <= kMaxSuspectersListed;
     m_suspectedBy.value->setText(suspecters.join(QLatin1Char('\n')));
@@ -92,7 +93,8 @@ void NodeProperties::show(const NodeRecord& record) {
     m_undecoded.value->setVisible(!m_undecoded.value->text().isEmpty());
     m_undecoded.title->setVisible(!m_undecoded.value->isHidden());
     m_versions.value->setText(versionText(record));
-    // A screen reader says a label's name in place of its text, so the name is the text.
+    // Screen readers read a label's accessible name instead of its text, so set the name to the
+    // text.
     for (QLabel* label : {m_suspectedBy.value, m_undecoded.value, m_versions.value}) {
         label->setAccessibleName(label->text().isEmpty() ? tr("Node details") : label->text());
     }

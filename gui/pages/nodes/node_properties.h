@@ -8,8 +8,8 @@ class QLabel;
 
 namespace swimscope::gui {
 
-/// What a member says of itself and who speaks against it: accusers, metadata, what its application
-/// keeps that nobody here can show, versions. A fact without anything to say is hidden.
+/// Section of the node details that shows the node's suspecters, metadata, undecoded application
+/// state and protocol versions. Empty entries are hidden.
 class NodeProperties final : public QWidget {
     Q_OBJECT
 

@@ -7,7 +7,7 @@
 namespace swimscope::gui {
 namespace {
 
-/// Accusers in a sentence; the tool tip of the table names more.
+/// Maximum number of suspecters named in the text. The table's tooltip lists more.
 constexpr int kMaxSuspectersNamed = 5;
 
 struct NodeStatusText {
@@ -55,7 +55,7 @@ QString describeDisputed(const NodeRecord& record, qint64 now) {
 }
 
 QString describeDead(const NodeRecord& record, qint64 now) {
-    // A lab has a time of its own, in which only ages mean something.
+    // A lab uses simulated time, so show an age instead of a time of day.
     const QString since =
         bold(record.memberStatus
                  ? NodeStatusText::tr("Dead since %1.")

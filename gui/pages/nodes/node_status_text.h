@@ -6,8 +6,8 @@
 
 namespace swimscope::gui {
 
-/// One or two sentences about a node in trouble, as rich text; empty for one that is alive and
-/// well. `now` in milliseconds since the epoch, or of the lab's time.
+/// Returns one or two sentences of rich text about an unhealthy node, or an empty string for a
+/// healthy one. `now` is in milliseconds since the epoch, or in simulated time in a lab.
 QString nodeStatusText(const NodeRecord& record, qint64 now);
 
 }  // namespace swimscope::gui

@@ -12,8 +12,8 @@
 namespace swimscope::gui {
 namespace {
 
-/// Columns that are not shown at first: what a contact level never fills, and what its other
-/// columns leave no room for. Of Consul and Nomad what their own lists show stands in for the tags.
+/// Returns the columns that are hidden by default: those that the mode never fills and those that
+/// do not fit. For Consul and Nomad, the product's own columns replace the tags.
 QList<int> defaultHiddenColumns(AccessMode mode, const NodeTableModel& model) {
     using Model = NodeTableModel;
     QList<int> hidden{Model::Flaps};
@@ -36,9 +36,9 @@ QList<int> defaultHiddenColumns(AccessMode mode, const NodeTableModel& model) {
     return hidden << Model::Loss << Model::TimeInState << Model::Incarnation;
 }
 
-/// A pointer that has rested this long is not aiming at a row any more.
+/// The row order is unfrozen after the pointer has been idle this long.
 constexpr int kUnfreezeDelayMs = 4000;
-/// A changed value stands out for one to two of these.
+/// A changed value stays highlighted for one to two of these intervals.
 constexpr int kHighlightIntervalMs = 250;
 
 }  // namespace
@@ -78,7 +78,8 @@ NodeTableView::NodeTableView(QWidget* parent) : QTableView(parent) {
 
 void NodeTableView::setNodeModel(NodeTableModel* model) {
     m_model = model;
-    // Headers sort on becoming sortable; the model's own order (trouble first) is the better start.
+    // Enabling sorting sorts immediately, so first select the model's default order (unhealthy
+    // nodes first).
     setSortingEnabled(false);
     setModel(model);
     horizontalHeader()->setSortIndicator(NodeTableModel::StateColumn, Qt::AscendingOrder);
@@ -121,7 +122,7 @@ void NodeTableView::fitColumns() {
         }
         setColumnWidth(kSuspectedBy, defaultWidth(kSuspectedBy) + qMax(0, spare) / 2);
     }
-    // Qt does so when the table gets another size, and not when its columns do.
+    // Qt stretches the last column when the table is resized, but not when other columns are.
     const int otherWidth = header.length() - columnWidth(last);
     setColumnWidth(last, qMax(header.minimumSectionSize(), viewport()->width() - otherWidth));
     m_fitting = false;
@@ -155,7 +156,7 @@ QString NodeTableView::ColumnSet::key() const {
         }
         return QStringLiteral("tap");
     };
-    // What was kept of a table with other columns is of no use.
+    // The key includes the column count, so that a state saved for different columns is ignored.
     return QStringLiteral("%1-%2%3")
         .arg(modeName())
         .arg(int(NodeTableModel::ColumnCount))
@@ -220,7 +221,7 @@ void NodeTableView::restoreSelection() {
     }
     if (currentIndex().row() != row || !selectionModel()->isRowSelected(row)) {
         m_restoring = true;
-        // Not selectRow(), which a held Ctrl or Shift turns into something else.
+        // Avoid selectRow(), which behaves differently while Ctrl or Shift is pressed.
         selectionModel()->setCurrentIndex(
             m_model->index(row, qMax(0, currentIndex().column())),
             QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
@@ -264,7 +265,7 @@ void NodeTableView::showColumnMenu(const QPoint& globalPos) {
         QAction* action = menu.addAction(model()->headerData(column, Qt::Horizontal).toString());
         action->setCheckable(true);
         action->setChecked(!isColumnHidden(column));
-        // Without a header there is nothing left to bring the others back.
+        // Keep one column visible; without a header, this menu could not be opened again.
         setDisabledReason(*action, visible > 1 || isColumnHidden(column)
                                        ? QString()
                                        : tr("One column always stays"));

@@ -10,8 +10,8 @@ namespace swimscope::gui {
 
 class NodeTableModel;
 
-/// The members as rows. Keeps its selection by name, since rows move, and their order while a
-/// pointer moves over them.
+/// Table of the cluster's nodes. It tracks the selection by node name, because rows move, and
+/// freezes the row order while the pointer moves over it.
 class NodeTableView final : public QTableView {
     Q_OBJECT
 
@@ -19,10 +19,11 @@ public:
     explicit NodeTableView(QWidget* parent = nullptr);
     void setNodeModel(NodeTableModel* model);
 
-    /// Columns shown, their widths and order are remembered for each contact level, since none
-    /// fills them all.
+    /// Sets the access mode. Column visibility, widths and order are stored per mode, because no
+    /// mode fills all columns.
     void setMode(AccessMode mode);
-    /// For the settings: a header state by contact level, and what was chosen by hand.
+    /// Returns the column layout for saving in the settings: one header state per mode, plus the
+    /// user's manual adjustments.
     QVariantMap columnStates() const;
     void setColumnStates(const QVariantMap& states);
 
@@ -40,7 +41,8 @@ protected:
     void mouseMoveEvent(QMouseEvent* event) override;
     void leaveEvent(QEvent* event) override;
     void currentChanged(const QModelIndex& current, const QModelIndex& previous) override;
-    /// Qt would choose the neighbour of a node that goes, whom nobody asked for.
+    /// Clears the selection when the selected node is removed; Qt would otherwise select a
+    /// neighboring row.
     void rowsAboutToBeRemoved(const QModelIndex& parent, int first, int last) override;
     void keyPressEvent(QKeyEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
@@ -49,25 +51,26 @@ private:
     void freezeOrder(bool frozen);
     void resetColumns();
     int defaultWidth(int column) const;
-    /// Accusers are several long names: they get half of what all columns leave, unless somebody
-    /// has dragged them, and the last column the rest. It also yields first, before the table
-    /// scrolls.
+    /// Distributes the spare width. The column of suspecters holds several long names, so it gets
+    /// half unless the user has resized it. The last column gets the rest, and shrinks before the
+    /// table starts to scroll.
     void fitColumns();
-    /// Consul's and Nomad's clusters have columns of their own, remembered apart.
+    /// Switches to or from the extra columns of Consul and Nomad clusters, whose layout is stored
+    /// separately.
     void updateProductColumns();
     void restoreColumns();
     void restoreSelection();
     void retranslate();
 
     NodeTableModel* m_model = nullptr;
-    /// What the columns are those of.
+    /// Identifies a stored column layout.
     struct ColumnSet {
         AccessMode mode = AccessMode::Join;
-        /// A cluster of Consul or Nomad.
+        /// True for a Consul or Nomad cluster.
         bool product = false;
 
         QString key() const;
-        /// Stands for that the accusers' width was chosen by hand.
+        /// Returns the settings key that records that the user resized the column of suspecters.
         QString userResizedKey() const;
     };
     ColumnSet m_columnSet;

@@ -108,8 +108,8 @@ void NodesPage::applyFilter(const QString& text) {
     m_filter->setError(error, m_model.isFilterIncomplete() ? FilterBar::ErrorKind::Incomplete
                                                            : FilterBar::ErrorKind::Invalid);
     if (!error.isEmpty()) {
-        // What is not understood filters nothing; rows of an earlier filter would look like its
-        // own.
+        // Show all rows for an invalid filter; otherwise the previous filter's rows would appear to
+        // match it.
         m_model.setFilter({});
     }
     refresh();

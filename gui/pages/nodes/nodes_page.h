@@ -14,7 +14,8 @@ class FilterBar;
 class NodeTableModel;
 class NodeTableView;
 
-/// The Nodes page: filter, table, and the sentence that stands in for an empty table.
+/// The Nodes page: a filter bar and the node table, with a placeholder message when the table is
+/// empty.
 class NodesPage final : public QWidget, public TablePage {
     Q_OBJECT
 
@@ -23,13 +24,13 @@ public:
     NodeTableView& table() { return *m_table; }
     void focusFilter();
     void setFilter(const QString& text);
-    /// Clears a filter that hides this node.
+    /// Clears the filter if it hides the named node.
     void revealNode(const QString& name);
     ExportTable plainRows(Rows which) const override;
     RowContext rowContext() const override;
     QStringList selectedMembers() const override;
     void filterBy(const QString& term) override;
-    /// Filters used before, the newest first.
+    /// Returns the recently used filters, newest first.
     QStringList filterHistory() const;
     void setFilterHistory(const QStringList& filters);
 

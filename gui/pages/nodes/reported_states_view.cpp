@@ -28,7 +28,8 @@ constexpr int kReportIndent = 20;
 constexpr int kReportGap = 8;
 constexpr int kMaxVisibleRows = 8;
 
-/// Glyph, who, what, how it came to say so, and for how long.
+/// Paints a row: the glyph, the observer's name, the reported state, a remark on its origin, and
+/// its age.
 class ReportedStateDelegate final : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -63,7 +64,7 @@ public:
         const QString stateLabel = index.data(ReportedStateModel::StateTextRole).toString();
         const QString remark =
             QStringLiteral("  ") + index.data(ReportedStateModel::RemarkRole).toString();
-        // Half a remark says nothing; the pointer brings up the whole of it.
+        // Omit the remark if it does not fit completely; the tooltip shows it in full.
         const bool fits = QFontMetrics(body).horizontalAdvance(stateLabel) +
                               QFontMetrics(small).horizontalAdvance(remark) <=
                           available;
@@ -101,7 +102,7 @@ ReportedStatesView::ReportedStatesView(QWidget* parent) : QWidget(parent) {
     m_count = makeLabel(this, QStringLiteral("whoSaysCount"), TypeRole::Small, "secondary");
     m_count->setWordWrap(true);
     m_all = makeButton(this, QStringLiteral("whoSaysAll"), "link");
-    // The list cannot be scrolled sideways.
+    // Let these widgets shrink, because the list does not scroll horizontally.
     m_title->setMinimumWidth(1);
     m_all->setMinimumWidth(1);
     m_list = new QListView(this);

@@ -11,18 +11,18 @@ class QPushButton;
 
 namespace swimscope::gui {
 
-/// What each observer says of one node, in the details: as many rows as there are, eight of them
-/// seen at once.
+/// Section of the node details that lists the state that each observer reports for the node. Up to
+/// eight rows are visible at once.
 class ReportedStatesView final : public QWidget {
     Q_OBJECT
 
 public:
     explicit ReportedStatesView(QWidget* parent = nullptr);
-    /// Hides itself when nobody says anything.
+    /// Sets the rows. The list hides itself if there are none.
     void setReports(std::vector<ReportedStateRow> reports, qint64 now);
 
 Q_SIGNALS:
-    /// A row was chosen; empty: all observers are wanted.
+    /// Emitted when a row is activated. An empty `observer` requests all observers.
     void observerSelected(const QString& observer);
 
 protected:

@@ -36,7 +36,7 @@ RoundTripSection::RoundTripSection(QWidget* parent) : QWidget(parent) {
 void RoundTripSection::showNode(const NodeRecord& record, qint64 now) {
     m_chart->setSamples(record.rtt, now);
     m_chart->setVisible(!record.isLocal);
-    // Who only reads tables measures nothing, and whoever has left owes no answer.
+    // Hide the section for a node that has left, and for a polled node without RTT samples.
     setVisible(record.state() != MemberState::Left && (!record.isPolled || !record.rtt.empty()));
     m_statistics->setText(formatStatistics(record));
 }

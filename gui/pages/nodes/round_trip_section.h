@@ -10,14 +10,14 @@ namespace swimscope::gui {
 
 class RttChart;
 
-/// Our own pings to one member: the last minute as a chart, and its figures. Hidden where nothing
-/// is measured.
+/// Shows the local node's pings to one node: a chart of recent round-trip times and summary
+/// statistics. Hidden if nothing is measured.
 class RoundTripSection final : public QWidget {
     Q_OBJECT
 
 public:
     explicit RoundTripSection(QWidget* parent = nullptr);
-    /// `now` in milliseconds since the epoch.
+    /// Shows the samples of `record`. `now` is in milliseconds since the epoch.
     void showNode(const NodeRecord& record, qint64 now);
 
 private:

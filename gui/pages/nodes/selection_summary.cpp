@@ -18,7 +18,7 @@ namespace {
 
 constexpr int kSummaryHeight = 34;
 
-/// The sentence of the details; a healthy node has none, so its facts stand in.
+/// Returns the node's status text or, for a healthy node, its state, age and address.
 QString summaryText(const NodeRecord& record, qint64 now) {
     QString text = nodeStatusText(record, now);
     if (!text.isEmpty()) {

@@ -10,16 +10,16 @@ namespace swimscope::gui {
 class GlyphLabel;
 class NodeTableModel;
 
-/// One line about the selected node, in place of the details dock while that is closed.
+/// One-line summary of the selected node, shown while the details dock is closed.
 class SelectionSummary final : public QFrame {
     Q_OBJECT
 
 public:
     explicit SelectionSummary(const NodeTableModel& model, QWidget* parent = nullptr);
     void setNode(const QString& name);
-    /// Only shown while the details are not.
+    /// Sets whether the details dock is open, in which case the summary is hidden.
     void setDetailsOpen(bool open);
-    /// `now` in milliseconds since the epoch.
+    /// Refreshes the summary. `now` is in milliseconds since the epoch.
     void tick(qint64 now);
 
 Q_SIGNALS:

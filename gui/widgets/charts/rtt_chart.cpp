@@ -22,12 +22,13 @@ constexpr int kAxisGap = 6;
 constexpr int kBottomMargin = 16;
 constexpr int kGridLines = 2;
 
-/// Round numbers of seconds read better than "1 min 00 s".
+/// Formats short spans in seconds, which read better than "1 min 00 s".
 QString spanText(qint64 span) {
     return span < 2 * kMinSpan ? RttChart::tr("%1 s").arg(span / 1000) : TextFormat::duration(span);
 }
 
-/// Never with an exponent: a round trip is no more than some seconds.
+/// Formats an axis label. Six digits avoid exponents, because round trips take at most a few
+/// seconds.
 QString axisText(double milliseconds) {
     constexpr int kDigits = 6;
     return QLocale().toString(milliseconds, 'g', kDigits);

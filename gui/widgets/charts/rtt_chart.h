@@ -7,19 +7,21 @@
 
 namespace swimscope::gui {
 
-/// Round trips over the last minutes: a line, gaps where pings were missed with a small X on the
-/// axis, three horizontal grid lines, hover shows time and value.
+/// Line chart of the round-trip times of the last few minutes, with three horizontal grid lines. A
+/// missed ping leaves a gap and a small X on the axis. Hovering shows a sample's time and value.
 class RttChart final : public QWidget {
     Q_OBJECT
 
 public:
     explicit RttChart(QWidget* parent = nullptr);
-    /// Samples oldest first; `now` in milliseconds since the epoch is the right edge.
+    /// Sets the samples, oldest first. `now`, in milliseconds since the epoch, is the right edge of
+    /// the chart.
     void setSamples(const std::vector<RttSample>& samples, qint64 now);
     QSize sizeHint() const override { return {300, 112}; }
     QSize minimumSizeHint() const override { return {160, 96}; }
 
-    /// The next of 1, 2, 3, 5, 10, ... that is at least `value`: the top of the axis.
+    /// Returns the axis maximum for `value`: the smallest of 1, 2, 3, 5, 10, ... that is not less
+    /// than it.
     static double roundUpAxisMax(double value);
 
 protected:
@@ -35,14 +37,14 @@ private:
     void paintLine(QPainter& painter) const;
     void paintCrosshair(QPainter& painter) const;
     void updateAccessibleText();
-    /// The chart in words and values.
+    /// Returns a text summary of the chart for screen readers.
     QString accessibleSummary() const;
 
     std::vector<RttSample> m_samples;
     qint64 m_now = 0;
     qint64 m_span = 60000;
     double m_axisMax = 1;
-    /// Left of the plot, for the numbers of its axis.
+    /// Width reserved for the axis labels to the left of the plot.
     int m_axisWidth = 0;
     int m_hoverX = -1;
 };

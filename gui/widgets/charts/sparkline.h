@@ -10,11 +10,11 @@ class QPainter;
 
 namespace swimscope::gui {
 
-/// At most this many of the newest samples are drawn.
+/// Maximum number of recent samples in a sparkline.
 inline constexpr std::size_t kSparklineSamples = 40;
 
-/// The newest samples as a line from 0 to `scale` milliseconds; a missed ping is a gap. The last
-/// answered one carries a dot.
+/// Paints the most recent samples as a line, scaled from 0 to `scale` milliseconds. A missed ping
+/// leaves a gap, and a dot marks the last successful one.
 void paintSparkline(QPainter& painter, const QRectF& rect, const std::vector<RttSample>& samples,
                     double scale, const QColor& color);
 

@@ -22,7 +22,7 @@ constexpr double kThinHeight = 6;
 constexpr double kThickHeight = 12;
 constexpr double kMinSpanWidth = 3;
 constexpr double kMaxTimeZoom = 64;
-/// The newest states are read out, not a whole day of them.
+/// Screen readers get only this many recent spans instead of the whole history.
 constexpr std::size_t kMaxDescribedSpans = 10;
 
 }  // namespace

@@ -7,16 +7,17 @@
 
 namespace swimscope::gui {
 
-/// A node's history as one bar: thin where it was alive, tall where it was not, so that trouble
-/// shows without colour. The wheel and + / - zoom the time.
+/// Timeline bar of a node's state history. Alive periods are thin and unhealthy ones are thick, so
+/// problems are visible without color. The mouse wheel and the + and - keys zoom the time axis.
 class StateHistoryBar final : public QWidget {
     Q_OBJECT
 
 public:
     explicit StateHistoryBar(QWidget* parent = nullptr);
-    /// Spans oldest first; `now` in milliseconds since the epoch is the right edge.
+    /// Sets the spans, oldest first. `now`, in milliseconds since the epoch, is the right edge of
+    /// the bar.
     void setHistory(const std::vector<StateSpan>& history, qint64 now);
-    /// Times the node was suspected.
+    /// Returns how many times the node was suspected.
     int suspicionCount() const;
     QSize sizeHint() const override { return {300, 36}; }
 
@@ -27,7 +28,8 @@ protected:
     void mouseMoveEvent(QMouseEvent* event) override;
 
 private:
-    /// One state with its time, and the newest ones in words.
+    /// Describes one span with its state and times. accessibleSummary() describes the most recent
+    /// spans.
     QString describeSpan(std::size_t i) const;
     QString accessibleSummary() const;
     void zoom(double factor);

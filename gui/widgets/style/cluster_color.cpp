@@ -8,7 +8,7 @@
 namespace swimscope::gui {
 namespace {
 
-/// The theme's own first; each has a shade that is readable on dark.
+/// The default color comes first. Each color has a shade that is readable in the dark theme.
 constexpr std::array kChoices{&Theme::suspF, &Theme::aliveF, &Theme::s1,
                               &Theme::s2,    &Theme::s3,     &Theme::s5};
 

@@ -7,12 +7,12 @@
 
 namespace swimscope::gui {
 
-/// What a profile may be coloured with, as its file says it ("#rrggbb").
+/// Returns the colors available for profiles, in the format of the profile file ("#rrggbb").
 const QStringList& clusterColors();
-/// The colour as the theme in force shows it; without one, or with one that is none, the theme's
-/// own.
+/// Returns the current theme's shade of a stored profile color, or the default color if `stored` is
+/// empty or invalid.
 QColor clusterColor(const QString& stored);
-/// A small square, `size` logical pixels wide.
+/// Returns a square color swatch that is `size` logical pixels wide.
 QPixmap clusterSwatch(const QColor& color, int size);
 
 }  // namespace swimscope::gui

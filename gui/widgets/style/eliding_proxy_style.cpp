@@ -21,11 +21,12 @@
 namespace swimscope::gui {
 namespace {
 
-/// Rounding may take that from a text that was given just its width.
+/// Tolerance in pixels, because rounding can shorten a rectangle that was sized exactly for its
+/// text.
 constexpr int kTextSlack = 2;
-/// Beside the text of a field, with its icons.
+/// Width that a line edit needs in addition to its text, including icons.
 constexpr int kFieldPadding = 64;
-/// On both sides of a column's title, with the mark of its order.
+/// Total padding around a column title, including the sort indicator.
 constexpr int kHeaderPadding = 32;
 
 bool isNarrow(const QWidget& widget) {
@@ -43,7 +44,7 @@ QString truncatedText(const QLabel& label) {
                : QTextDocumentFragment::fromHtml(label.text()).toPlainText();
 }
 
-/// What would be typed there.
+/// Returns the placeholder text if it is displayed and does not fit.
 QString truncatedText(const QLineEdit& field) {
     const QString hint = field.placeholderText();
     const bool fits = field.fontMetrics().horizontalAdvance(hint) + kFieldPadding <= field.width();
@@ -64,7 +65,7 @@ QString truncatedText(const QAbstractItemView& view, const QPoint& at) {
     return fits ? QString() : index.data().toString();
 }
 
-/// What stands there, when not all of it can be read.
+/// Returns the full text at position `at` if it is truncated, and an empty string otherwise.
 QString truncatedTextAt(const QWidget& widget, const QPoint& at) {
     if (const auto* label = qobject_cast<const QLabel*>(&widget)) {
         return truncatedText(*label);
@@ -86,7 +87,7 @@ QString truncatedTextAt(const QWidget& widget, const QPoint& at) {
     return header != nullptr ? truncatedText(*header, at) : truncatedText(*view, at);
 }
 
-/// What is said of it anyway.
+/// Returns the regular tooltip at position `at`.
 QString toolTipAt(const QWidget& widget, const QPoint& at) {
     const auto* view = qobject_cast<const QAbstractItemView*>(widget.parentWidget());
     if (view == nullptr || view->viewport() != &widget) {
@@ -100,7 +101,7 @@ QString toolTipAt(const QWidget& widget, const QPoint& at) {
     return view->indexAt(at).data(Qt::ToolTipRole).toString();
 }
 
-/// A drop-down list opens as wide as its field, and names may need more.
+/// Widens a combo box popup to fit its items; by default it is only as wide as the combo box.
 void widenPopup(QWidget& list) {
     const auto* choice = qobject_cast<const QComboBox*>(list.parentWidget());
     const auto* view = list.findChild<QAbstractItemView*>();

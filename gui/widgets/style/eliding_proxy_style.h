@@ -4,18 +4,19 @@
 
 namespace swimscope::gui {
 
-/// The style of every window of the program, on top of the desktop's or of a person's choice. A
-/// text that has too little room ends with an ellipsis instead of being cut without a sign, and
-/// the pointer brings up the whole of it. A single word is a name: it keeps both ends.
+/// Application-wide proxy over the desktop's or the user's style. Text that does not fit is elided
+/// instead of clipped, and a tooltip shows it in full. A single word is treated as a name and
+/// elided in the middle.
 class ElidingProxyStyle final : public QProxyStyle {
     Q_OBJECT
 
 public:
     using QProxyStyle::polish;
-    /// Makes it the application's; empty: on top of the style that it has.
+    /// Installs the style on the application, wrapping `baseStyle` or, if that is empty, the
+    /// current style.
     static void install(const QString& baseStyle);
 
-    /// The rows of a drop-down list are those of the style sheet.
+    /// Gives combo boxes a styled delegate so that the style sheet applies to their popup rows.
     void polish(QWidget* widget) override;
     void drawControl(ControlElement element, const QStyleOption* option, QPainter* painter,
                      const QWidget* widget) const override;

@@ -11,7 +11,7 @@
 namespace swimscope::gui {
 namespace {
 
-/// Larger ones are asked for once, by the desktop, and would stay in memory for nothing.
+/// Larger icons are requested only once, by the desktop, so caching them would waste memory.
 constexpr int kMaxCachedSize = 48;
 
 QByteArray iconBytes(const QString& name) {
@@ -19,14 +19,14 @@ QByteArray iconBytes(const QString& name) {
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
-/// An icon that asks the theme for its colour whenever it is drawn.
+/// Icon engine that looks up its color in the current theme each time it draws.
 class ThemedIconEngine final : public QIconEngine {
 public:
     ThemedIconEngine(QString name, IconTone tone) : m_name(std::move(name)), m_tone(tone) {}
 
     QIconEngine* clone() const override { return new ThemedIconEngine(m_name, m_tone); }
 
-    /// Any size is drawn; these are what the desktop is given.
+    /// Any size can be drawn; these are the sizes advertised to the desktop.
     QList<QSize> availableSizes(QIcon::Mode, QIcon::State) override {
         return {{16, 16}, {24, 24}, {32, 32}, {48, 48}, {64, 64}, {128, 128}, {256, 256}};
     }
@@ -45,7 +45,8 @@ public:
         if (size.width() <= side) {
             return drawn;
         }
-        // Asked wider than high, the icon keeps to the left: the rest is the gap before a word.
+        // If the requested size is wider than high, left-align the icon. The rest serves as spacing
+        // before the label.
         QPixmap wide(size);
         wide.fill(Qt::transparent);
         QPainter painter(&wide);

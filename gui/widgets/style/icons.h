@@ -7,16 +7,16 @@
 
 namespace swimscope::gui {
 
-/// Which of the theme's colours an icon takes. The colour is looked up at every paint, so icons
-/// follow a change of theme by themselves; disabled icons are drawn in the disabled colour.
+/// Selects the theme color of an icon. The color is looked up on every paint, so icons follow theme
+/// changes. Disabled icons use the disabled color.
 enum class IconTone { Text, Secondary, Hint, Accent, OnAccent, Strip };
 
-/// The single-colour icon `name` of the resources; blank when there is none.
+/// Returns the monochrome resource icon `name`, or a blank icon if it does not exist.
 QIcon icon(const QString& name, IconTone tone = IconTone::Text);
-/// Rendered at `size` logical pixels; small ones are cached by name, colour, size and device pixel
-/// ratio.
+/// Renders an icon at `size` logical pixels. Small pixmaps are cached by name, color, size and
+/// device pixel ratio.
 QPixmap iconPixmap(const QString& name, const QColor& color, int size, qreal devicePixelRatio);
-/// The application's mark.
+/// Returns the application icon.
 QIcon applicationIcon();
 QColor iconColor(IconTone tone);
 

@@ -9,7 +9,7 @@ namespace swimscope::gui {
 
 namespace {
 
-/// GTK's file of settings, which GNOME and Xfce write too.
+/// Checks GTK's settings file, which GNOME and Xfce also write.
 bool gtkDisablesAnimations() {
     const QString file = QStandardPaths::locate(QStandardPaths::GenericConfigLocation,
                                                 QStringLiteral("gtk-3.0/settings.ini"));

@@ -4,8 +4,8 @@
 
 namespace swimscope::gui {
 
-/// Whether things may move by themselves. The desktop is asked once (GTK's and KDE's settings, the
-/// variable SWIMSCOPE_REDUCED_MOTION); a person's choice stands above it.
+/// Decides whether animations are reduced. The system setting is read once from
+/// SWIMSCOPE_REDUCED_MOTION or the GTK and KDE settings; the user's preference overrides it.
 class MotionSettings final : public QObject {
     Q_OBJECT
 
@@ -16,9 +16,9 @@ public:
     bool isReduced() const;
     Preference preference() const { return m_preference; }
     void setPreference(Preference preference);
-    /// What the desktop says; for tests, and at the start.
+    /// Overrides the detected system setting. Used in tests and at startup.
     void setSystemReduced(bool isReduced);
-    /// "system", "full", "reduced"; anything else is System.
+    /// Parses "system", "full" or "reduced". Any other text gives System.
     static Preference parsePreference(const QString& name);
     static QString preferenceName(Preference preference);
 
@@ -34,7 +34,7 @@ private:
     bool m_systemReduced = false;
 };
 
-/// Short for painters.
+/// Shorthand for MotionSettings::instance().isReduced().
 inline bool reducedMotion() {
     return MotionSettings::instance().isReduced();
 }

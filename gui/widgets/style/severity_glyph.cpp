@@ -44,7 +44,7 @@ QIcon badgedAppIcon(ClusterHeadline::Level level) {
     for (const QSize& size : plain.availableSizes()) {
         QPixmap pixmap = plain.pixmap(size);
         QPainter painter(&pixmap);
-        // Large enough to be told apart in a task bar.
+        // The badge must be large enough to be recognized in a taskbar.
         const double side = size.width() * 0.62;
         paintGlyph(painter, QRectF(size.width() - side, size.height() - side, side, side),
                    glyphOf(level));

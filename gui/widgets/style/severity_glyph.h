@@ -7,11 +7,11 @@
 
 namespace swimscope::gui {
 
-/// What stands beside a sentence of this level.
+/// Returns the glyph for a headline level.
 Glyph glyphOf(ClusterHeadline::Level level);
 Glyph glyphOf(diagnosis::Severity severity);
-/// The application's mark with the level's own in its corner, for the window and the tray; without
-/// one while nothing is wrong.
+/// Returns the application icon for the window and the tray. For the warning and critical levels,
+/// it has a severity badge in its corner.
 QIcon badgedAppIcon(ClusterHeadline::Level level);
 
 }  // namespace swimscope::gui

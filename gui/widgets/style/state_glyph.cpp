@@ -14,7 +14,7 @@ struct GlyphPaint {
     QColor outline;
 };
 
-/// Coordinates of the shapes below run from -1 to 1 around the centre.
+/// Scales and moves a shape whose coordinates range from -1 to 1 to the given center and radius.
 QPolygonF placeShape(const QPolygonF& unit, const QPointF& center, double radius) {
     QPolygonF result;
     for (const QPointF& point : unit) {
@@ -65,7 +65,7 @@ void paintCheckMark(QPainter& painter, const QPointF& c, double r) {
                    c + QPointF(0.9 * r, -0.65 * r)}});
 }
 
-/// "i" or "!" inside a severity mark.
+/// Paints the "i" or "!" inside a severity glyph.
 void paintStroke(QPainter& painter, const QPointF& c, double r, const QColor& foreground,
                  bool dotOnTop) {
     const double sign = dotOnTop ? -1 : 1;

@@ -12,7 +12,8 @@ class QPainter;
 
 namespace swimscope::gui {
 
-/// Marks that differ by shape first and by colour second: states, then severities.
+/// Icons for node states, followed by icons for severities. They differ in shape as well as in
+/// color.
 enum class Glyph {
     Alive,
     Suspect,
@@ -33,8 +34,8 @@ inline Glyph glyphOf(swim::State state) {
     return glyphOf(toMemberState(state));
 }
 
-/// A state's colours: its words, the inside and the edge of its mark, and the ground behind
-/// sentences about it.
+/// The colors of a state: its label, the fill and outline of its glyph, and the background tint for
+/// text about it.
 struct StateColors {
     QColor text;
     QColor fill;
@@ -43,13 +44,14 @@ struct StateColors {
 };
 StateColors stateColors(MemberState state);
 
-/// Five points around 0, on the outer radius; the corners between them are on the inner one.
+/// Returns a five-pointed star centered on the origin, with its tips at radius `outer` and its
+/// inner corners at radius `inner`.
 QPolygonF starShape(double outer, double inner);
-/// Draws the glyph into the rectangle's largest centred square, in the theme in force. Of what was
-/// so and is not known to be so still, the shape is drawn without its colours.
+/// Paints the glyph in the largest square centered in `rect`, using the current theme. If `stale`
+/// is true, a state glyph is painted in gray.
 void paintGlyph(QPainter& painter, const QRectF& rect, Glyph glyph, bool stale = false);
 
-/// A glyph as a widget of its own, `size` logical pixels wide and high.
+/// Widget that shows one glyph, `size` logical pixels square.
 class GlyphLabel final : public QWidget {
     Q_OBJECT
 

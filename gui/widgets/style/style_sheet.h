@@ -6,13 +6,14 @@ namespace swimscope::gui {
 
 struct Theme;
 
-/// Replaces every `@token@` by the colour of that name and `@mode@` by "light" or "dark", and
-/// the sizes of radio buttons and check boxes by those of the present zoom; unknown names stay, so
-/// that a test finds them.
+/// Replaces each `@token@` with the theme color of that name, `@mode@` with "light" or "dark", and
+/// the indicator size tokens with values for the current zoom. Unknown tokens are left in place so
+/// that a test can detect them.
 QString expandTokens(QString sheet, const Theme& theme);
-/// Of a radio button or a check box with its border, in pixels at the present zoom.
+/// Returns the size of a radio button or check box indicator including its border, in pixels at the
+/// current zoom.
 int indicatorSize();
-/// The window's style sheet in the given theme.
+/// Returns the application's style sheet for `theme`.
 QString styleSheet(const Theme& theme);
 
 }  // namespace swimscope::gui

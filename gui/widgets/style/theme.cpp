@@ -9,7 +9,7 @@
 namespace swimscope::gui {
 namespace {
 
-/// One line of the design's table: the token in light and in dark.
+/// One design token with its light and dark values.
 struct Entry {
     const char* name;
     QColor Theme::*color;
@@ -126,7 +126,8 @@ Theme build(bool isDark) {
 
 const Theme* g_current = nullptr;
 
-/// Without a palette of ours the application shows the desktop's.
+/// Returns whether the desktop's palette is dark. The application's palette is reset briefly to
+/// reveal it.
 bool desktopIsDark() {
     QApplication::setPalette(QPalette());
     const bool dark = QApplication::palette().color(QPalette::Window).lightness() < 128;
@@ -235,7 +236,7 @@ ThemeNotifier& ThemeNotifier::instance() {
 ThemeNotifier::ThemeNotifier() : m_probe(&desktopIsDark) {
     m_desktopIsDark = QApplication::palette().color(QPalette::Window).lightness() < 128;
     connect(&Zoom::instance(), &Zoom::changed, this, [this] {
-        // The sheet has sizes too.
+        // The style sheet contains sizes that depend on the zoom.
         if (g_current != nullptr) {
             apply(m_choice);
         }
@@ -252,7 +253,7 @@ void ThemeNotifier::refreshDesktopTheme() {
     }
     m_busy = true;
     const bool wasDark = std::exchange(m_desktopIsDark, m_probe());
-    // The look may also have lost our palette to the desktop's.
+    // A desktop theme change may also have replaced the application's palette.
     const bool paletteIntact = QApplication::palette() == theme().palette();
     m_busy = false;
     if ((m_choice == ThemeChoice::System && wasDark != m_desktopIsDark) || !paletteIntact) {
@@ -278,7 +279,8 @@ void ThemeNotifier::apply(ThemeChoice choice) {
                 : dark         ? &Theme::dark()
                                : &Theme::light();
     QApplication::setPalette(g_current->palette());
-    // The sheet goes last: what it takes from the palette is resolved when it is polished.
+    // Set the style sheet last, because its palette references are resolved when widgets are
+    // polished.
     if (auto* application = qobject_cast<QApplication*>(QCoreApplication::instance())) {
         runPreservingFonts([&] { application->setStyleSheet(styleSheet(*g_current)); });
     }

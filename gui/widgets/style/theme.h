@@ -10,9 +10,8 @@
 
 namespace swimscope::gui {
 
-/// One colour per token of the design, and nothing else: this is the only place of the window that
-/// knows colours. Suffixes: F fill, O outline, T text, B ground (tint), Bd edge. s1..s6 are the
-/// series of charts.
+/// One color per design token. This is the only place in the GUI that defines colors. Suffixes: F
+/// is fill, O outline, T text, B background tint and Bd border. s1 to s6 are the chart series.
 struct Theme {
     bool isDark = false;
     QColor window;
@@ -104,42 +103,42 @@ struct Theme {
 
     static const Theme& light();
     static const Theme& dark();
-    /// The same with every grey that text or a line is made of as strong as the text: for a
-    /// projector.
+    /// Returns the high-contrast variant for projectors, in which gray text and lines use the main
+    /// text color.
     static const Theme& highContrast(bool isDark);
 
     struct Token {
         const char* name;
         QColor Theme::*color;
     };
-    /// Every single-colour token by its name, for the style sheet.
+    /// Returns all single-color tokens with their names, for the style sheet.
     static const std::vector<Token>& tokens();
     QPalette palette() const;
 };
 
 enum class ThemeChoice { System, Light, Dark };
-/// "system", "light", "dark"; anything else is System.
+/// Parses "system", "light" or "dark". Any other text gives System.
 ThemeChoice parseThemeChoice(const QString& name);
 QString themeChoiceName(ThemeChoice choice);
 
-/// The theme in force; painters read it at every paint.
+/// Returns the current theme. Painting code should call this on every paint.
 const Theme& theme();
 
-/// Says when the theme in force changed, after the palette and the style sheet were set.
+/// Applies themes and emits changed() after the palette and the style sheet have been set.
 class ThemeNotifier final : public QObject {
     Q_OBJECT
 
 public:
     static ThemeNotifier& instance();
-    /// Sets palette and style sheet of the application. System follows the lightness of the
-    /// desktop's palette.
+    /// Sets the application's palette and style sheet. System selects light or dark from the
+    /// lightness of the desktop's palette.
     void apply(ThemeChoice choice);
-    /// The desktop may have another theme now: to be called at QEvent::ThemeChange.
+    /// Checks whether the desktop's theme has changed. Call this on QEvent::ThemeChange.
     void refreshDesktopTheme();
-    /// For tests: answers whether the desktop is dark.
+    /// For tests: replaces the function that detects whether the desktop is dark.
     void setDesktopProbe(std::function<bool()> probe);
     ThemeChoice choice() const { return m_choice; }
-    /// High contrast on top of the choice, until it is taken back.
+    /// Turns high contrast on or off, independently of the theme choice.
     void setHighContrast(bool enabled);
 
 Q_SIGNALS:
@@ -152,7 +151,7 @@ private:
     bool m_highContrast = false;
     std::function<bool()> m_probe;
     bool m_desktopIsDark = false;
-    /// Setting a palette announces itself as a change of it.
+    /// Guards against reentry, because setting a palette triggers change events.
     bool m_busy = false;
 };
 

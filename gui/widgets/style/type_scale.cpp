@@ -12,20 +12,22 @@ namespace {
 constexpr double kBodySize = 13;
 constexpr double kMinPointSize = 10;
 constexpr int kTightLetters = 16;
-/// A longer name may be cut, and keeps as many with the sign that it is; the last one of a sentence
-/// may keep fewer.
+/// Names longer than kNameLetters may be elided to that length, including the ellipsis. The last
+/// name in a sentence may shrink to kMinNameLetters.
 constexpr int kNameLetters = 12;
 constexpr int kMinNameLetters = 4;
-/// Scripts without blanks begin here, and what stands between their letters may be a name.
+/// Scripts without spaces start at this code point. Other characters embedded in them may form a
+/// name.
 constexpr char16_t kFirstIdeograph = 0x2E80;
 
-/// Names, addresses and keys are long and more than letters; punctuation may follow them.
+/// Returns whether a token is probably a name, address or key: it is long and contains non-letters,
+/// ignoring surrounding punctuation.
 bool isName(QStringView token) {
     return token.size() > kNameLetters &&
            std::any_of(token.begin() + 1, token.end() - 1, [](QChar c) { return !c.isLetter(); });
 }
 
-/// The words of a sentence, with whatever stands between them as words of their own.
+/// Splits text into words and separators, so that joining the tokens restores the text.
 QStringList tokenize(const QString& text) {
     const auto charClass = [](QChar c) {
         return c.isSpace() ? 0 : c.unicode() < kFirstIdeograph ? 1 : 2;
@@ -95,14 +97,15 @@ QString elideMiddle(const QString& text, const QFont& font, int width) {
     const QFontMetrics metrics(font);
     const qsizetype dot = text.indexOf(QLatin1Char('.'));
     const QString last = text.mid(text.lastIndexOf(QLatin1Char('.')) + 1);
-    // What ends in a number is told apart by that, whatever dots it has.
+    // A name that ends in a number is identified by that number, so its dots do not indicate a
+    // domain.
     const bool hasDomain =
         dot > 0 && text.front().isLetter() && !text.contains(QLatin1Char(' ')) &&
         std::all_of(last.begin(), last.end(), [](QChar c) { return c.isLetter(); });
     if (!hasDomain || metrics.horizontalAdvance(text) <= width) {
         return metrics.elidedText(text, Qt::ElideMiddle, width);
     }
-    // Hosts of one kind are told apart by the number at their end.
+    // Similar hosts differ in their trailing number, so keep the end when space is tight.
     const bool isTight = width < kTightLetters * metrics.averageCharWidth();
     const QString host = text.left(dot) + QChar(0x2026);
     return metrics.horizontalAdvance(host) <= width
@@ -127,7 +130,7 @@ QString elideText(const QString& text, const QFont& font, int width) {
     for (const QString& token : std::as_const(tokens)) {
         left -= isName(token) ? 0 : metrics.horizontalAdvance(token);
     }
-    // The first ones tell whom a sentence is about, and the end yields to them.
+    // Earlier names identify the subject of the sentence, so they take priority over its end.
     for (QString& token : tokens) {
         if (isName(token)) {
             const int minimum =

@@ -5,7 +5,7 @@
 
 namespace swimscope::gui {
 
-/// The design's type roles, scaled with the application's font: body is that font itself.
+/// Font roles of the design. They scale with the application font, which is the Body font.
 enum class TypeRole {
     Body,
     BodyStrong,
@@ -16,18 +16,20 @@ enum class TypeRole {
     Heading,
     Title,
     Page,
-    /// Read from the back of a room.
+    /// Very large text for presentations.
     Poster,
     Mono
 };
 
 QFont typeFont(TypeRole role);
-/// Makes the body font at least 10 pt: bare X servers offer less, and the design counts on it.
+/// Raises the application font to at least 10 pt. Bare X servers default to less than the layout
+/// needs.
 void applyBodyFont();
-/// What fits `width` pixels: cut in the middle, and a host first in the domain that others share.
+/// Elides a name in the middle to fit `width` pixels. A hostname loses its domain first, because
+/// other nodes share it.
 QString elideMiddle(const QString& text, const QFont& font, int width);
-/// What fits `width` pixels of a sentence: first its names are cut in the middle, as far as they
-/// can still be told apart, and only then its end. A single word is a name.
+/// Elides a sentence to fit `width` pixels. Names in it are shortened first, as long as they stay
+/// distinguishable, and only then is the end cut off. A single word is treated as a name.
 QString elideText(const QString& text, const QFont& font, int width);
 
 }  // namespace swimscope::gui

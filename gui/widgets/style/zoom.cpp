@@ -14,7 +14,8 @@ namespace {
 
 constexpr char kDesignHeight[] = "designHeight";
 
-/// Widgets with a size of their own do not hear of the application's font.
+/// Returns the widgets that have an explicit font size, with that font scaled by `ratio`. These
+/// widgets do not follow the application font.
 QHash<QWidget*, QFont> explicitFonts(double ratio) {
     QHash<QWidget*, QFont> found;
     for (QWidget* widget : QApplication::allWidgets()) {
@@ -48,7 +49,7 @@ void Zoom::setPercent(int percent) {
     QApplication::setFont(body);
     QCoreApplication::sendPostedEvents(nullptr, QEvent::ApplicationFontChange);
     for (QWidget* widget : QApplication::allWidgets()) {
-        // What the style sheet dresses keeps the font it was dressed with.
+        // Widgets styled by the style sheet keep their old font until they are repolished.
         if (!fonts.contains(widget)) {
             widget->style()->unpolish(widget);
             widget->style()->polish(widget);

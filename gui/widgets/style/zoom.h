@@ -7,8 +7,8 @@ class QWidget;
 
 namespace swimscope::gui {
 
-/// How large everything with text is shown, on top of the desktop's own font. Affects every window
-/// of the program at once.
+/// Application-wide zoom factor for text and text-dependent sizes, applied on top of the desktop's
+/// font.
 class Zoom final : public QObject {
     Q_OBJECT
 
@@ -19,11 +19,12 @@ public:
 
     static Zoom& instance();
     int percent() const { return m_percent; }
-    /// Kept within kLeast and kMost.
+    /// Sets the zoom, clamped to the range from kMinPercent to kMaxPercent.
     void setPercent(int percent);
 
 Q_SIGNALS:
-    /// Fonts and fixed heights have been set; `ratio` is new to old.
+    /// Emitted after fonts and fixed heights have been updated. `ratio` is the new zoom divided by
+    /// the old one.
     void changed(double ratio);
 
 private:
@@ -32,12 +33,12 @@ private:
     int m_percent = 100;
 };
 
-/// Does what dresses widgets anew, and sees that those with a size of their own keep it: the style
-/// sheet would give back the font that they were made with.
+/// Runs `work`, which restyles widgets, and then restores explicitly set font sizes. The style
+/// sheet would otherwise reset them to their initial values.
 void runPreservingFonts(const std::function<void()>& work);
-/// Pixels of the design at the present zoom.
+/// Converts pixels at 100% zoom to pixels at the current zoom.
 int scaled(int pixels);
-/// A height of the design that follows the zoom.
+/// Gives the widget a fixed height that scales with the zoom. `pixels` is the height at 100%.
 void setScaledHeight(QWidget& widget, int pixels);
 
 }  // namespace swimscope::gui

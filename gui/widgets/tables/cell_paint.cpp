@@ -19,9 +19,8 @@ constexpr double kHairlineOpacity = 0.45;
 constexpr int kSlack = 2;
 constexpr char kHoverRow[] = "hoverRow";
 
-/// Qt marks only the cell under the pointer; a row is one thing and lights up whole.
-/// The view's option does not carry its index before it is initialised, so the row is found by
-/// place.
+/// Returns whether the pointer is over the cell's row; Qt itself marks only the hovered cell. The
+/// style option has no index until it is initialized, so the row is found by position.
 bool isHovered(const QStyleOptionViewItem& option) {
     const auto* table = qobject_cast<const QTableView*>(option.widget);
     const QVariant row = table != nullptr ? table->property(kHoverRow) : QVariant();
@@ -54,7 +53,7 @@ private:
     QTableView& m_table;
 };
 
-/// The sort mark stands beside its word, in the accent.
+/// Header view that draws the sort indicator next to the column title, in the accent color.
 class TableHeader final : public QHeaderView {
 public:
     explicit TableHeader(QWidget* parent) : QHeaderView(Qt::Horizontal, parent) {
@@ -77,7 +76,7 @@ protected:
         const double y = rect.center().y() + 0.5;
         const double tip = sortIndicatorOrder() == Qt::AscendingOrder ? -2.5 : 2.5;
         painter->save();
-        // The style sheet's drawing ends with a clip that lets nothing through.
+        // Style sheet drawing leaves an empty clip region behind.
         painter->setClipRect(rect);
         painter->setRenderHint(QPainter::Antialiasing);
         painter->setPen(Qt::NoPen);
@@ -99,7 +98,8 @@ QColor backgroundColor(const QStyleOptionViewItem& option) {
     return isHovered(option) ? theme().hover : theme().surface;
 }
 
-/// A row that the keyboard is on without having chosen it, as when Tab enters a table.
+/// Returns whether the row has keyboard focus but is not selected, for example after tabbing into
+/// the table.
 bool isUnselectedCurrentRow(const QStyleOptionViewItem& option) {
     const auto* view = qobject_cast<const QAbstractItemView*>(option.widget);
     return view != nullptr && view->hasFocus() && !option.state.testFlag(QStyle::State_Selected) &&
@@ -150,7 +150,7 @@ void paintRuns(QPainter& painter, const QRect& rect, const QVector<TextRun>& run
 }
 
 void paintRunsRight(QPainter& painter, const QRect& rect, const QVector<TextRun>& runs) {
-    // A little slack: advances are rounded, and a number must never lose its end to an ellipsis.
+    // Add a little slack: text advances are rounded, and a number must never be elided.
     const int width = qMin(totalWidth(runs) + kSlack, rect.width());
     paintRuns(painter, QRect(rect.right() + 1 - width, rect.top(), width, rect.height()), runs);
 }

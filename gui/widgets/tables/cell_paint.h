@@ -13,7 +13,7 @@ class QTableView;
 
 namespace swimscope::gui {
 
-/// A run of text in one colour and font; cells are painted from such runs.
+/// A run of text in one color and font. Table cells are painted from a list of runs.
 struct TextRun {
     QString text;
     QColor color;
@@ -23,18 +23,21 @@ struct TextRun {
 inline constexpr int kRowHeight = 26;
 inline constexpr int kCellPadding = 8;
 
-/// Ground of a row: selection or hover tint, the bar at the left edge, the hairline below.
+/// Paints a row's background: the selection or hover tint, the selection bar at the left edge and
+/// the separator line below.
 void paintRowBackground(QPainter& painter, const QStyleOptionViewItem& option, bool firstColumn);
-/// Runs on one baseline from the left; what does not fit is shortened as elideText() does it.
+/// Paints the runs left-aligned on one baseline. Text that does not fit is shortened with
+/// elideText().
 void paintRuns(QPainter& painter, const QRect& rect, const QVector<TextRun>& runs);
-/// As paintRuns, set flush right.
+/// Like paintRuns(), but right-aligned.
 void paintRunsRight(QPainter& painter, const QRect& rect, const QVector<TextRun>& runs);
-/// The area of a cell inside its padding.
+/// Returns the cell's rectangle without its padding.
 QRect cellContent(const QRect& cell);
-/// What all our tables share: no grid, no zebra, fixed rows, whole-row selection, quiet header.
+/// Applies the common table setup: no grid, no alternating row colors, fixed row height, whole-row
+/// selection and a subdued header.
 void setUpTable(QTableView& table, const QString& objectName);
 
-/// Rows of the design with plain texts; the base of the delegates with more to show.
+/// Paints plain-text rows in the application's style. Base class for delegates with richer content.
 class RowDelegate : public QStyledItemDelegate {
     Q_OBJECT
 
@@ -45,9 +48,9 @@ public:
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
 
 protected:
-    /// The value changed a moment ago, which its ground shows.
+    /// Returns true if the value changed recently, in which case the cell is highlighted.
     virtual bool isRecentlyChanged(const QModelIndex&) const { return false; }
-    /// The content on a ground already painted.
+    /// Paints the cell's content over the already painted background.
     virtual void paintContent(QPainter& painter, const QRect& content,
                               const QModelIndex& index) const;
 };

@@ -154,7 +154,7 @@ void FilterBar::insertCompletion(const QString& completion) {
     const QString front = text.left(m_completionStart) + completion;
     m_field->setText(front + suffix);
     m_field->setCursorPosition(static_cast<int>(front.size()));
-    // A field leads on to its values.
+    // After a field name has been completed, suggest its values.
     showCompletions();
 }
 
@@ -196,7 +196,7 @@ void FilterBar::retranslate() {
         "Blanks mean and, | means or, ! means not. Down completes or shows the last filters. Esc "
         "clears."));
     m_popup->popup()->setAccessibleName(tr("Completions"));
-    // Qt makes this button itself and leaves it without a name.
+    // Qt creates the clear button without an accessible name.
     for (auto* button : m_field->findChildren<QToolButton*>()) {
         button->setAccessibleName(tr("Clear the filter"));
     }

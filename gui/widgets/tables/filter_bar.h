@@ -15,8 +15,8 @@ class QToolButton;
 
 namespace swimscope::gui {
 
-/// The filter field above a table, with quick filters, a count and a line that says what is wrong.
-/// Words complete while one types; Down in an empty field offers the filters used before.
+/// Filter field above a table, with quick filters, a match count and an error line. It suggests
+/// completions while the user types; Down in an empty field lists recent filters.
 class FilterBar final : public QFrame {
     Q_OBJECT
 
@@ -30,25 +30,25 @@ public:
     QString text() const;
     void setText(const QString& text);
     void setPlaceholder(const QString& text);
-    /// What can be asked for, as a tool tip of the field.
+    /// Sets the syntax help that is shown as the field's tooltip.
     void setHelp(const QString& text);
-    /// Empty: the filter is right. The field tells right, unfinished and wrong apart by outline and
-    /// sentence.
+    /// Shows an error below the field; an empty `message` means the filter is valid. The field's
+    /// outline distinguishes valid, incomplete and invalid filters.
     void setError(const QString& message, ErrorKind kind = ErrorKind::Invalid);
     void setCompleter(Completer completer) { m_complete = std::move(completer); }
-    /// Right filters that were used, the newest first.
+    /// Returns the recently used valid filters, newest first.
     QStringList history() const { return m_history; }
     void setHistory(const QStringList& filters) { m_history = filters.mid(0, kMaxHistory); }
     void setCount(const QString& text);
-    /// A checkable chip that puts `filter` into the field.
+    /// Adds a checkable chip that puts `filter` into the field.
     QToolButton* addChip(const QString& objectName, const QString& filter);
-    /// A tool at the far right.
+    /// Adds a widget at the right end of the bar.
     void addTool(QWidget* tool);
     void focusField();
 
 Q_SIGNALS:
     void filterChanged(const QString& text);
-    /// Esc in an empty field: the person wants back to the table.
+    /// Emitted when Esc is pressed in an empty field, to return the focus to the table.
     void exitRequested();
 
 protected:
@@ -72,7 +72,7 @@ private:
     Completer m_complete;
     QCompleter* m_popup;
     QStringListModel* m_candidates;
-    /// Where the offered words would stand.
+    /// Position in the text at which a completion is inserted.
     qsizetype m_completionStart = 0;
     QStringList m_history;
 };

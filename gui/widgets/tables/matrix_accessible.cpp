@@ -11,7 +11,7 @@ namespace {
 
 struct CellItems {
     using Widget = MatrixView;
-    /// Row and column.
+    /// Row and column of a cell.
     using Key = std::pair<int, int>;
     static constexpr QAccessible::Role kRole = QAccessible::Cell;
 
@@ -117,7 +117,7 @@ QAccessibleInterface* MatrixAccessible::child(int index) const {
 }
 
 int MatrixAccessible::indexOfChild(const QAccessibleInterface* child) const {
-    // The interface is asked for what it is; it is not changed by that.
+    // tableCellInterface() is not const but does not modify the object.
     auto* cell = const_cast<QAccessibleInterface*>(child)->tableCellInterface();
     const QRect visible = view().visibleCells();
     if (cell == nullptr || !visible.contains(cell->columnIndex(), cell->rowIndex())) {

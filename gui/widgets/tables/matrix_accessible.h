@@ -2,9 +2,9 @@
 
 namespace swimscope::gui {
 
-/// Has screen readers see a painted matrix as a table. Its children are the cells in sight; any
-/// other cell can be had by row and column. Called before the first matrix is made; again is
-/// harmless.
+/// Registers the accessibility interface that exposes MatrixView to screen readers as a table. Its
+/// children are the visible cells; other cells are available by row and column. Call this before
+/// creating the first matrix. Repeated calls are harmless.
 void installMatrixAccessible();
 
 }  // namespace swimscope::gui

@@ -28,7 +28,7 @@ constexpr int kNoteHeight = 17;
 constexpr int kNoteWidth = 64;
 constexpr double kHeaderAngle = 60;
 constexpr int kHeaderMargin = 14;
-/// Names beyond these are not measured: the widest of so many will do.
+/// Only this many names are measured to determine the margins.
 constexpr int kMeasuredNames = 400;
 
 }  // namespace
@@ -130,7 +130,7 @@ int MatrixView::Axis::indexAt(int offset, int count) const {
     for (const int at : breaks) {
         const int start = at * pitch + (gaps + 1) * gap;
         if (offset < start) {
-            // In the gap itself there is the last one before it.
+            // An offset inside a gap maps to the last index before the gap.
             return std::min({offset - gaps * gap, at * pitch - 1}) / pitch;
         }
         ++gaps;
@@ -163,7 +163,7 @@ void MatrixView::updateScrollRanges() {
     const int wide = m_columns.offsetOf(columns());
     const int high = m_rows.offsetOf(rows()) + kMargin;
     const QRect area = cellsArea();
-    // The last column's head leans out to the right.
+    // The last column's slanted header extends to the right of its cells.
     const int overhang = m_margins.upright ? 0 : m_margins.headers * 6 / 10;
     const int availableWidth = area.width() - 3;
     const int availableHeight = area.height() - 3;
@@ -324,7 +324,7 @@ void MatrixView::setSelected(int row, int column) {
     viewport()->update();
 }
 
-/// The whole of a name beside or above the cells, which may be shortened; empty where none is.
+/// Returns the full, unelided row or column name at `pos`, or an empty string if there is none.
 QString MatrixView::nameAt(const QPoint& pos) const {
     const QRect area = cellsArea();
     const QPoint inCells = pos - cellRect(0, 0).topLeft();
@@ -335,7 +335,7 @@ QString MatrixView::nameAt(const QPoint& pos) const {
     if (pos.y() >= area.top()) {
         return {};
     }
-    // A head that does not stand upright leans away from its column.
+    // A slanted header is offset horizontally from its column.
     const int footer = origin().y() - (columnNoteTitle().isEmpty() ? 0 : scaled(kNoteHeight));
     const double overhang =
         m_margins.upright ? 0 : (footer - pos.y()) / std::tan(kHeaderAngle * M_PI / 180);

@@ -6,37 +6,38 @@
 
 namespace swimscope::gui {
 
-/// A painted matrix of names by names: a band under the pointer, one selected cell. Cells take the
-/// room there is, as far as larger ones say more, and heads stand upright where they fit. Only what
-/// is in sight is painted, so that 5,000 by 5,000 cost no more than 50 by 50. Arrows, Home, End and
-/// the page keys move the selection. Screen readers get it as a table. It is one class because
-/// painting, keys, pointer and screen readers go by the same cells.
+/// Custom-painted matrix with named rows and columns, hover highlighting and single-cell selection.
+/// Cells grow with the available space up to maxCellSize(), and column headers are horizontal if
+/// they fit and slanted otherwise. Only visible cells are painted, so 5,000 by 5,000 costs no more
+/// than 50 by 50. The arrow, Home, End and page keys move the selection. Screen readers see a
+/// table. Kept as one class because painting, keyboard, mouse and accessibility share the cell
+/// geometry.
 class MatrixView : public QAbstractScrollArea {
     Q_OBJECT
 
 public:
     explicit MatrixView(QWidget* parent = nullptr);
 
-    /// The content has changed: sizes are taken anew.
+    /// Recomputes the layout. Call this after the content has changed.
     void rebuild();
-    /// Without a signal; (-1, -1) is none.
+    /// Selects a cell without emitting cellSelected(). (-1, -1) clears the selection.
     void setSelected(int row, int column);
     int selectedRow() const { return m_selected.y(); }
     int selectedColumn() const { return m_selected.x(); }
-    /// Where a cell is in the viewport.
+    /// Returns a cell's rectangle in viewport coordinates.
     QRect cellRect(int row, int column) const;
     int rowCount() const { return rows(); }
     int columnCount() const { return columns(); }
     QString rowLabel(int row) const { return rowName(row); }
     QString columnLabel(int column) const { return columnName(column); }
     QString cellLabel(int row, int column) const { return cellText(row, column); }
-    /// Columns from left to right, rows from top to bottom, as far as they can be seen; empty when
-    /// there are none.
+    /// Returns the range of visible cells, with columns as x and rows as y. The rectangle is empty
+    /// if there are no cells.
     QRect visibleCells() const;
     bool isCellVisible(int row, int column) const { return visibleCells().contains(column, row); }
-    /// The cell at a place of the viewport, as x column and y row; (-1, -1) is none.
+    /// Returns the cell at a viewport position as (column, row), or (-1, -1) if there is none.
     QPoint cellAt(const QPoint& pos) const;
-    /// Where a menu opens by a key.
+    /// Reports the selected cell's rectangle so that the menu key opens the context menu there.
     QVariant inputMethodQuery(Qt::InputMethodQuery query) const override;
 
 Q_SIGNALS:
@@ -48,20 +49,21 @@ protected:
     virtual QString rowName(int row) const = 0;
     virtual QString columnName(int column) const = 0;
     virtual void paintCell(QPainter& painter, const QRect& cell, int row, int column) = 0;
-    /// In words, for the tool tip and the screen reader.
+    /// Returns a cell's description for the tooltip and screen readers.
     virtual QString cellText(int row, int column) const = 0;
-    /// Right of the row, and between a column's head and its cells.
+    /// Annotations that are drawn to the right of a row and below a column's header.
     virtual QString rowNote(int) const { return {}; }
     virtual QString columnNote(int) const { return {}; }
     virtual QColor rowNoteColor(int row) const;
     virtual QString rowNoteTitle() const { return {}; }
     virtual QString columnNoteTitle() const { return {}; }
-    /// A cell larger than that would say no more, in pixels at the design's size.
+    /// Returns the largest useful cell size, in pixels at 100% zoom.
     virtual QSize maxCellSize() const { return {}; }
-    /// Over the cells, clipped to them.
+    /// Paints on top of the cells, clipped to the cell area.
     virtual void paintOverlay(QPainter&) {}
 
-    /// A gap stands before each of these; that of rows as high as given, or as usual.
+    /// Inserts a gap before each listed row and column. `rowGap` is the height of the row gaps; 0
+    /// selects the default.
     void setBreaks(std::vector<int> rowBreaks, std::vector<int> columnBreaks, int rowGap = 0);
     QSize cellSize() const { return {m_columns.pitch, m_rows.pitch}; }
 
@@ -73,19 +75,19 @@ protected:
     bool viewportEvent(QEvent* event) override;
 
 private:
-    /// Where rows or columns lie, before scrolling.
+    /// Positions of the rows or columns, ignoring scrolling.
     struct Axis {
         int pitch = 1;
         int gap = 0;
         std::vector<int> breaks;
 
         int offsetOf(int index) const;
-        /// -1 beyond the content.
+        /// Returns the index at `offset`, or -1 if the offset is outside the content.
         int indexAt(int offset, int count) const;
     };
 
     void updateMetrics();
-    /// Of the first cell, before scrolling.
+    /// Returns the position of the first cell, ignoring scrolling.
     QPoint origin() const;
     QRect cellsArea() const;
     QString nameAt(const QPoint& pos) const;
@@ -99,15 +101,15 @@ private:
 
     Axis m_rows;
     Axis m_columns;
-    /// As x column and y row.
+    /// Stored as (column, row).
     QPoint m_selected{-1, -1};
     QPoint m_hovered{-1, -1};
-    /// Around the cells.
+    /// Space around the cell area, in pixels.
     struct Margins {
         int names = 60;
         int headers = 60;
         int notes = 0;
-        /// Heads are as narrow as their columns.
+        /// True if the headers fit their columns and are drawn horizontally.
         bool upright = false;
     };
     Margins m_margins;

@@ -8,14 +8,14 @@ class QTableView;
 
 namespace swimscope::gui {
 
-/// Keeps the selection of a table whose model is reset, by numbers that rows keep for life. What a
-/// filter hides stays remembered until something else is selected.
+/// Preserves a table's selection across model resets, using stable row IDs. Selected rows that a
+/// filter hides are remembered until the selection changes.
 class SelectionKeeper final : public QObject {
     Q_OBJECT
 
 public:
-    /// `numberRole` gives a row's number, `rowOf` its present row or -1. Made after the table got
-    /// its model; lives as long as the table.
+    /// `numberRole` provides a row's stable ID, and `rowOf` maps an ID to its current row or -1.
+    /// Construct this after setting the table's model. The table takes ownership.
     SelectionKeeper(QTableView& table, int numberRole, std::function<int(quint64)> rowOf);
 
 private:

@@ -42,7 +42,8 @@ bool ProfilingApplication::notify(QObject* receiver, QEvent* event) {
     QElapsedTimer clock;
     clock.start();
     const double cpuStart = threadCpuMilliseconds();
-    // Paints and posted events are handled within others: those count once.
+    // Paint events may be nested in other events. Record only the outermost event to avoid double
+    // counting.
     ++m_depth;
     const bool done = QApplication::notify(receiver, event);
     --m_depth;
@@ -94,8 +95,8 @@ void printLine(const char* format, ...) {
 
 }  // namespace swimscope::lab_bench
 
-/// lab_figures [--seconds N] [map|views|rewind|memory ...]: prints the figures of the lab, and
-/// exits with 1 when a limit is not kept. Without sections all of them, in about two and a half
+/// Usage: lab_bench [--seconds N] [map|views|rewind|memory ...]. Prints the lab's benchmark results
+/// and exits with 1 if a limit is exceeded. Runs all sections by default, which takes about 2.5
 /// minutes.
 int main(int argc, char** argv) {
     using namespace swimscope;

@@ -6,13 +6,13 @@
 
 namespace swimscope::lab_bench {
 
-/// Milliseconds, sorted when they are asked for.
+/// A set of durations in milliseconds with quantile queries.
 class TimingSamples {
 public:
     void add(double milliseconds) { m_times.push_back(milliseconds); }
     void clear() { m_times.clear(); }
     std::size_t count() const { return m_times.size(); }
-    /// 0.5 for the median; 0 without any.
+    /// Returns the given quantile (0.5 is the median), or 0 if there are no samples.
     double quantile(double fraction) const;
     double max() const { return quantile(1); }
 
@@ -20,19 +20,19 @@ private:
     std::vector<double> m_times;
 };
 
-/// An application that notes how long each event took: what a person feels as a stall is one event
-/// that is being handled while others wait.
+/// QApplication that measures the handling time of each event. A single slow event is what users
+/// perceive as a stall.
 class ProfilingApplication final : public QApplication {
 public:
     using QApplication::QApplication;
     bool notify(QObject* receiver, QEvent* event) override;
 
-    /// Paints of this widget are counted apart, and how far they are from each other.
+    /// Records the paint times and paint intervals of `painted` separately, and resets all samples.
     void trackPaints(const QWidget* painted);
     void resetSamples();
-    /// Lets the event loop run.
+    /// Runs the event loop for the given time.
     void runFor(int milliseconds);
-    /// Lets it run until `done` says so; false when that took too long.
+    /// Runs the event loop until `done` returns true. Returns false on timeout.
     template <typename Done>
     bool runUntil(const Done& done, int timeoutMs) {
         QElapsedTimer clock;
@@ -47,7 +47,7 @@ public:
     }
 
     const TimingSamples& paints() const { return m_paints; }
-    /// The same in this thread's own time on a processor, whatever else the machine does.
+    /// Returns the paint times in thread CPU time, which excludes other load on the host.
     const TimingSamples& paintCpuTimes() const { return m_paintCpuTimes; }
     const TimingSamples& eventCpuTimes() const { return m_eventCpuTimes; }
     const TimingSamples& intervals() const { return m_intervals; }
@@ -64,10 +64,11 @@ private:
     TimingSamples m_events;
 };
 
-/// A row of figures, "name: value".
+/// Prints one printf-formatted line of results and flushes it.
 void printLine(const char* format, ...) __attribute__((format(printf, 1, 2)));
 
-/// Each measures one part of the lab and prints its figures; true when its limits are kept.
+/// Each function benchmarks one part of the lab, prints the results and returns true if they are
+/// within limits.
 bool benchmarkMap(ProfilingApplication& application, int seconds);
 bool benchmarkViews(ProfilingApplication& application, int seconds);
 bool benchmarkRewind(ProfilingApplication& application);

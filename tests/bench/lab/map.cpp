@@ -21,7 +21,7 @@ gui::ConnectionSettings labSettings(int nodes) {
     return settings;
 }
 
-/// Somebody dies, so that looks change, suspicions spread and countdowns run.
+/// Kills five nodes so that the map shows state changes, spreading suspicions and countdowns.
 void killSomeNodes(gui::LabModel& model, int nodes) {
     for (int i = 1; i <= 5; ++i) {
         const auto host = static_cast<sim::HostId>(1 + i * nodes / 7);

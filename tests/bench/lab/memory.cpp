@@ -10,11 +10,11 @@ namespace {
 
 constexpr int kMemoryTimeoutMs = 1'200'000;
 constexpr double kMegabyte = 1024 * 1024;
-/// What the second half of the run may add to what the first half took.
+/// Maximum memory growth in MB during the second half of the run.
 constexpr double kMaxGrowthMegabytes = 8;
 constexpr double kRunSpeed = 10;
 
-/// Of this process, resident; 0 where the system does not say.
+/// Returns the resident memory of this process in MB, or 0 if it is unavailable.
 double residentMegabytes() {
     QFile status(QStringLiteral("/proc/self/statm"));
     if (!status.open(QIODevice::ReadOnly)) {
@@ -26,8 +26,7 @@ double residentMegabytes() {
 
 }  // namespace
 
-/// A run of ten virtual minutes, ten times as fast as the clock, with somebody dying and coming
-/// back.
+/// Runs ten simulated minutes at 10x speed, killing and restarting one node per minute.
 bool benchmarkMemory(ProfilingApplication& application) {
     gui::SessionBridge bridge;
     gui::MapView view(bridge.lab());

@@ -15,7 +15,7 @@ base::Instant at(base::Duration time) {
     return base::Instant(time);
 }
 
-/// Goes there, and how long that took; less than 0 when it did not arrive.
+/// Seeks to `to` and returns the elapsed time in milliseconds, or -1 on timeout.
 double seek(ProfilingApplication& application, gui::LabModel& model, base::Instant to) {
     QElapsedTimer clock;
     clock.start();

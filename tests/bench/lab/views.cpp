@@ -25,8 +25,8 @@ void startWorkload(gui::LabModel& model) {
     model.requestFault(sim::Kill{3});
 }
 
-/// Every view in turn, with a comparison, a broadcast and a death under way, and a jump back in
-/// time.
+/// Measures each lab view while a comparison, a broadcast and a node failure are in progress, then
+/// measures a rewind.
 bool measureViews(ProfilingApplication& application, int nodes, int seconds) {
     gui::SessionBridge bridge;
     gui::ConnectionSettings settings;
@@ -39,7 +39,7 @@ bool measureViews(ProfilingApplication& application, int nodes, int seconds) {
     application.runFor(100);
     application.trackPaints(&page);
     application.resetSamples();
-    // As a click does it, so that what it costs is counted.
+    // Start from the event loop, as a click would, so that the cost is measured.
     QTimer::singleShot(0, &page, [&] { bridge.start(settings); });
     gui::LabModel& model = bridge.lab();
     if (!application.runUntil([&] { return model.hasNodes(); }, kViewTimeoutMs)) {

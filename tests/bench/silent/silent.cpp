@@ -1,4 +1,4 @@
-// silent NAME IP [SEED]: a member on the library that counts who joins and says nothing.
+// Usage: silent NAME IP [SEED]. A minimal library node that counts joins without logging them.
 #include <iostream>
 
 #include "engine/cluster/cluster.h"

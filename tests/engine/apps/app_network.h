@@ -10,7 +10,7 @@
 
 #include "engine/apps/app_node.h"
 
-/// Speakers on a wire that exists only in memory, in a time that only moves when told to.
+/// An AppNode under test, with its address and event log.
 namespace swimscope::apps {
 
 using namespace std::chrono_literals;
@@ -45,7 +45,8 @@ struct TestAppNode {
     }
 };
 
-/// Which dialect the others speak is nobody's business here: it is the caller's.
+/// In-memory network of AppNodes that runs in virtual time. The caller selects each node's
+/// protocol.
 class AppNetwork {
 public:
     TestAppNode& add(const std::string& name, std::string_view protocol,

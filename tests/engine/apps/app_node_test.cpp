@@ -165,7 +165,7 @@ TEST(AppNode, UserEventReachesEachPeerOnce) {
 }
 
 TEST(AppNode, HandlesMessageFlood) {
-    // A node that is told to broadcast by each of many messages still answers at once.
+    // The node must stay responsive when each of many messages triggers a rebroadcast.
     AppNetwork network;
     TestAppNode& a = network.add("a", "plain");
     TestAppNode& b = network.add("b", "plain");

@@ -102,7 +102,7 @@ TEST(Incoming, HidesGossipKeys) {
 }
 
 TEST(Incoming, RebroadcastsLargestAllowedBroadcast) {
-    // 1400 less the compound's header, the part's length and the type byte.
+    // 1400 bytes minus the compound header, the part length and the type byte.
     constexpr std::size_t kMaxBroadcastSize = 1395;
     SeenIds seen;
     apps::Envelope message = makeIncomingEnvelope(/*rebroadcast=*/true);

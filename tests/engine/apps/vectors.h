@@ -23,7 +23,7 @@ inline base::Bytes bytesFromHex(const std::string& hex) {
     return bytes;
 }
 
-/// The named vectors of serf.json of one generation, "head" or "v0.2.2".
+/// Returns the test vectors in serf.json by name. `generation` is "head" or "v0.2.2".
 inline std::map<std::string, base::Bytes> serfVectors(const std::string& generation) {
     std::map<std::string, base::Bytes> vectors;
     const auto contents = vectorFile(generation + "/serf.json");

@@ -134,7 +134,7 @@ TEST(Bytes, TruncatesAtCharacterBoundary) {
     EXPECT_EQ(truncateText("short", 5), "short");
     EXPECT_EQ(truncateText("longer", 4), "long...");
     EXPECT_EQ(truncateText("ab\xe4\xb8\xad", 4), "ab...");
-    // Bytes that are no text are cut somewhere near.
+    // Invalid UTF-8 is truncated within a few bytes of the limit.
     EXPECT_EQ(truncateText(std::string(20, '\x80'), 10).size(), 10u);
 }
 

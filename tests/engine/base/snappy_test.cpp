@@ -17,11 +17,12 @@ std::string inflated(const char* hex, std::size_t limit = 1000) {
 TEST(Snappy, DecompressesLiteralsAndCopies) {
     EXPECT_EQ(inflated("00"), "");
     EXPECT_EQ(inflated("03 08 616263"), "abc");
-    // Four bytes from three before, in each of the three forms; the copy reaches into itself.
+    // Copy four bytes from offset three, in each of the three encodings. The copy overlaps its own
+    // output.
     EXPECT_EQ(inflated("07 08 616263 01 03"), "abcabca");
     EXPECT_EQ(inflated("07 08 616263 0e 0300"), "abcabca");
     EXPECT_EQ(inflated("07 08 616263 0f 03000000"), "abcabca");
-    // A literal whose length stands behind its tag.
+    // A literal whose length follows its tag.
     EXPECT_EQ(inflated("03 f0 02 616263"), "abc");
 }
 

@@ -11,7 +11,7 @@
 namespace swimscope::base {
 namespace {
 
-/// A file that goes with the test.
+/// Temporary file that is removed on destruction.
 struct TempFile {
     explicit TempFile(std::string_view bytes) { std::ofstream(path, std::ios::binary) << bytes; }
     ~TempFile() { std::filesystem::remove(path); }

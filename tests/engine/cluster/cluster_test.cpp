@@ -27,7 +27,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// A member on loopback with everything that it was told.
+/// A Cluster on loopback that records all its events.
 class TestNode {
 public:
     explicit TestNode(Config config) {
@@ -61,7 +61,7 @@ public:
     std::unique_ptr<Cluster> cluster;
 };
 
-/// Lets the parties handle what they are told until `done`; false when that takes two minutes.
+/// Dispatches events on all nodes until `done` returns true. Returns false after two minutes.
 bool dispatchUntil(const std::vector<TestNode*>& nodes, const std::function<bool()>& done) {
     const auto limit = std::chrono::steady_clock::now() + 2min;
     while (!done()) {
@@ -82,7 +82,7 @@ TEST(Cluster, MembersJoinAndSeeEachOther) {
     TestNode b("b", {a->address()});
     ASSERT_TRUE(
         dispatchUntil({&a, &b}, [&] { return a.joined.size() == 2 && b.joined.size() == 2; }));
-    // Ourselves first, as memberlist tells it.
+    // As in memberlist, the first join is the local node.
     EXPECT_EQ(b.joined[0].name, "b");
     EXPECT_EQ(b.joined[1].name, "a");
     EXPECT_EQ(b.joined[1].meta, "blue");
@@ -118,7 +118,7 @@ TEST(Cluster, DeliversMessagesUnchanged) {
 }
 
 TEST(Cluster, DeliversEverySuccessfulSendOfBurst) {
-    // Both ends of each stream are in this process.
+    // Raise the descriptor limit, because both ends of every stream are in this process.
     rlimit files{};
     ::getrlimit(RLIMIT_NOFILE, &files);
     files.rlim_cur = files.rlim_max;
@@ -220,7 +220,7 @@ TEST(Cluster, RespondsToPingsWithoutDispatch) {
     TestNode b("b", {a->address()});
     ASSERT_TRUE(
         dispatchUntil({&a, &b}, [&] { return a.joined.size() == 2 && b.joined.size() == 2; }));
-    // Nobody handles anything for b, and a pings it all the same.
+    // b never dispatches, but must still respond to pings from a.
     int answered = 0;
     a->every(10ms, [&] {
         a->ping("b", [&answered](const OperationResult& result) { answered += result.ok ? 1 : 0; });
@@ -316,7 +316,7 @@ TEST(Cluster, RequiresMatchingKeyAndLabel) {
     EXPECT_EQ(outsider.joined.size(), 1u);
 }
 
-/// Every open descriptor of this process that a child would inherit.
+/// Returns the open file descriptors that do not have FD_CLOEXEC set.
 std::vector<int> inheritableFds() {
     std::vector<int> found;
     for (int fd = 0; fd < 1024; ++fd) {
@@ -329,7 +329,8 @@ std::vector<int> inheritableFds() {
 
 TEST(Cluster, AllDescriptorsAreCloseOnExec) {
     const std::vector<int> before = inheritableFds();
-    // A seed that says nothing keeps a dialled stream open, and its own dialling an accepted one.
+    // An unresponsive seed keeps an outbound stream open, and an idle client keeps an inbound one
+    // open.
     const int seed = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     sockaddr_in at{AF_INET, 0, {htonl(INADDR_LOOPBACK)}, {}};
     auto* address = reinterpret_cast<sockaddr*>(&at);
@@ -344,7 +345,7 @@ TEST(Cluster, AllDescriptorsAreCloseOnExec) {
     at.sin_port =
         htons(static_cast<std::uint16_t>(std::stoi(a->address().substr(host.size() + 1))));
     ASSERT_EQ(::connect(accepted, address, size), 0);
-    // Streams are accepted in their order.
+    // Streams are accepted in order, so the idle one has been accepted once b has joined.
     TestNode b("b", {a->address()});
     ASSERT_TRUE(dispatchUntil({&a, &b}, [&] { return b.joined.size() == 2; }));
     EXPECT_EQ(inheritableFds(), before);
@@ -380,10 +381,11 @@ TEST(Cluster, NoticeEscapesControlCharacters) {
     EXPECT_EQ(a.notices[0].find_first_of("\n\x1b"), std::string::npos) << a.notices[0];
 }
 
-/// The sanitizer needs descriptors itself to check an object of a type that it has not met before.
+/// Exercises the failure path in advance, because the sanitizer needs file descriptors the first
+/// time it checks a type.
 void warmUpSanitizer() {
     TestNode first("first");
-    // By the second answer its thread has been once through its loop.
+    // After the second call, the background thread has completed one loop iteration.
     EXPECT_EQ(first->members().size() + first->members().size(), 2u);
     Config second = TestNode::makeConfig("second");
     second.bind = first->address();

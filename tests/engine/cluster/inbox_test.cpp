@@ -16,7 +16,8 @@ MemberChange change(Kind kind, std::string_view name) {
     return {swim::Identity::create({name}), swim::State::Alive, kind};
 }
 
-/// Changes and notices that a program hears that asks only now, all but the changes of "crowd".
+/// Drains the inbox and returns its changes and notices as text, skipping the filler member
+/// "crowd".
 std::vector<std::string> drainAsText(Inbox& inbox) {
     std::vector<std::string> all;
     while (const auto item = inbox.next()) {
@@ -79,7 +80,7 @@ TEST(Inbox, CountsDroppedMessages) {
     const auto* notice = std::get_if<Notice>(&*first);
     ASSERT_NE(notice, nullptr);
     EXPECT_EQ(notice->text.find("3 messages"), 0u) << notice->text;
-    // There is room again for each that was taken.
+    // Taking a message frees capacity for another.
     inbox.next();
     inbox.put(swim::MessageReceived{{}, swim::Via::Stream, large});
     EXPECT_EQ(inbox.size(), 4u);

@@ -7,13 +7,13 @@
 #include "engine/diagnosis/analyzer.h"
 #include "tests/support/analyzed_cluster.h"
 
-/// A thousand members, each of them asked.
+/// Tests the analyzer with a thousand polled members.
 namespace swimscope::diagnosis {
 namespace {
 
 using namespace std::chrono_literals;
 
-/// A watcher that only sweeps, and a record that hears it.
+/// A simulated cluster with a poller that only fetches member lists and feeds an analyzer.
 class PolledAnalysis {
 public:
     explicit PolledAnalysis(sim::ClusterOptions options) : simulation(std::move(options)) {
@@ -73,7 +73,7 @@ TEST(AnalyzerScale, FindsAllFaultsAmongThousandMembers) {
     }
     polled.simulation.cluster.runFor(5s);
     polled.simulation.command(poller::PollCluster{{polled.simulation.addressOf(500)}, 5s});
-    // So long that nobody is taken for one that is about to return.
+    // Poll for long enough that no failure can be mistaken for a restart.
     ASSERT_TRUE(polled.pollUntilRound(6));
 
     EXPECT_EQ(polled.status().matrix.members().size(), 1000u);
@@ -86,7 +86,7 @@ TEST(AnalyzerScale, FindsAllFaultsAmongThousandMembers) {
     for (const sim::HostId host : narrow) {
         EXPECT_TRUE(polled.hasFindingFor({CauseCode::VersionDiffers}, host)) << polled.text();
     }
-    // Nobody else is said to be gone.
+    // No other node is reported as down.
     for (const Finding& finding : polled.findings()) {
         const bool reportsFailure = std::find(kFailureCauses.begin(), kFailureCauses.end(),
                                               finding.cause) != kFailureCauses.end() &&

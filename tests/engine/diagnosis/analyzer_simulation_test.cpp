@@ -1,5 +1,5 @@
-// Insight against clusters of real nodes in virtual time: nothing where all is well, and what is
-// wrong where something is.
+// Runs the analyzer against clusters of real nodes in virtual time. Healthy clusters must yield no
+// findings, and injected faults the matching ones.
 #include <algorithm>
 #include <cstdlib>
 
@@ -22,7 +22,7 @@ std::string reproductionHint(std::uint64_t seed) {
            ::testing::UnitTest::GetInstance()->current_test_info()->name();
 }
 
-/// 1 to `count`, or the one that the environment asks for.
+/// Returns the seeds 1 to `count`, or only SWIMSCOPE_SEED if it is set.
 std::vector<std::uint64_t> seeds(std::uint64_t count) {
     if (const char* item = std::getenv("SWIMSCOPE_SEED")) {
         return {std::strtoull(item, nullptr, 10)};
@@ -34,7 +34,7 @@ std::vector<std::uint64_t> seeds(std::uint64_t count) {
     return all;
 }
 
-/// Work as a healthy cluster does it: messages, changed metadata, each at a moment of its own.
+/// Schedules normal cluster activity: a broadcast or metadata change every 500 ms.
 void scheduleLoad(sim::Cluster& cluster, std::uint64_t seed, base::Duration duration) {
     base::Random random(seed);
     for (base::Duration at = 1s; at < duration; at += 500ms) {
@@ -89,7 +89,7 @@ TEST(AnalyzerSimulation, SequentialJoinsCauseNoFindings) {
     }
 }
 
-/// What the member became since the last call, in order.
+/// Returns the verdict changes of `node` since the last call, in order.
 std::vector<Change::Kind> takeVerdictChanges(Analyzer& record, const std::string& node) {
     using enum Change::Kind;
     std::vector<Change::Kind> kinds;
@@ -103,13 +103,13 @@ std::vector<Change::Kind> takeVerdictChanges(Analyzer& record, const std::string
     return kinds;
 }
 
-/// Somebody is to be alarmed, and about something else than links.
+/// Returns true for a warning or critical finding other than a broken link.
 bool blamesMembers(const Finding& finding) {
     return finding.severity != Severity::Info && finding.cause != CauseCode::LinkBroken;
 }
 
-/// The doubts travel by way of the one that reaches everybody, and are refuted the same way. To
-/// blame somebody for them would blame the innocent.
+/// Suspicions and refutations travel through the node that reaches both sides, so no single node is
+/// at fault.
 TEST(AnalyzerSimulation, BridgedPartitionBlamesNoNode) {
     std::size_t evaluations = 0;
     std::size_t wrong = 0;
@@ -153,7 +153,8 @@ TEST(AnalyzerSimulation, KilledMemberBecomesSuspectThenDead) {
         })) << analysis.dump();
         EXPECT_EQ(takeVerdictChanges(analysis.analyzer, "n-0005"),
                   (std::vector{Change::Kind::Suspected, Change::Kind::Died}));
-        // Its port refuses, so that the doubts of others are evidence and no finding of their own.
+        // The port refuses connections, so the suspicions become evidence instead of separate
+        // findings.
         EXPECT_TRUE(analysis.waitForFinding(CauseCode::Dead, "n-0005", 30s)) << analysis.dump();
         EXPECT_TRUE(analysis.status().find("n-0005")->history()->firstSuspicion) << analysis.dump();
         EXPECT_FALSE(analysis.status().find("n-0005")->suspectedBy().empty()) << analysis.dump();

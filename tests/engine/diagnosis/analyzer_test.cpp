@@ -1,4 +1,4 @@
-// What an operator is told in situations that clusters really get into.
+// Tests the findings that Analyzer reports for realistic cluster scenarios.
 #include "engine/diagnosis/analyzer.h"
 
 #include <map>
@@ -20,7 +20,8 @@ using test::ViewBuilder;
 const std::vector<std::string> kLeft = {"db-1", "db-2", "db-3", "db-4"};
 const std::vector<std::string> kRight = {"web-1", "web-2", "web-3"};
 
-/// Four and three that lost each other; `change` is how one side holds the other.
+/// Polls a cluster partitioned into four and three nodes. `change` sets how each side reports a
+/// node of the other.
 void partition(AnalyzerFixture& scenario,
                const std::function<void(ViewBuilder&, const std::string&)>& change) {
     for (const auto* side : {&kLeft, &kRight}) {
@@ -141,7 +142,7 @@ TEST(Analyzer, ReapedMemberStaysDead) {
             .feedNoResponse("a-04", poller::FetchError::Refused)
             .pollRound(rest, [&](ViewBuilder& view) { i < 8 ? view.dead("a-04") : view; });
         ASSERT_EQ(scenario.findings().size(), 1u) << i << "\n" << scenario.dump();
-        // At first it may be a restart.
+        // In the first rounds, the outage may still be a restart.
         EXPECT_EQ(scenario.findings()[0].cause, i < 3 ? CauseCode::Restarting : CauseCode::Dead)
             << i;
         EXPECT_EQ(scenario.status().counts.dead, 1u) << i;
@@ -396,7 +397,7 @@ TEST(Analyzer, IgnoresFailuresAtOldSeedAddress) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-/// It was restarted before, and that is no news any more.
+/// An old restart must not make a later failure look like a rolling restart.
 TEST(Analyzer, FailureAfterEarlierRestartIsReportedAsDead) {
     const std::vector<std::string> all = memberNames("k", 5);
     const std::vector<std::string> item{all.front()};
@@ -423,7 +424,7 @@ TEST(Analyzer, FailureAfterEarlierRestartIsReportedAsDead) {
     }
 }
 
-/// Everybody is silent at the same time, again and again.
+/// All nodes repeatedly stop responding at the same time.
 TEST(Analyzer, FlappingLocalNetworkBlamesNoNode) {
     const std::vector<std::string> all = memberNames("db", 3);
     const auto isUp = [](int second) { return second < 0 || second > 80 || second / 4 % 2 == 0; };
@@ -478,7 +479,7 @@ TEST(Analyzer, RepeatedDowntimeIsNotPacketLoss) {
     EXPECT_TRUE(scenario.status().headline.healthy);
 }
 
-/// We had joined under a name that somebody else has, and gave up at once.
+/// The local node joins under a name that is already in use and shuts down immediately.
 TEST(Analyzer, NameConflictDoesNotAffectExistingNode) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 3);
@@ -529,8 +530,8 @@ TEST(Analyzer, UdpBlockedKeepsStartTimeAfterFailedFetch) {
     EXPECT_NE(scenario.find(CauseCode::UdpBlocked)->since, base::Instant{});
 }
 
-/// Our node is a member beside a, b and c; each round it probes them all, and `probe` says how that
-/// of c went.
+/// The local node has joined a, b and c and probes all three in each round. `probe` is the result
+/// for c.
 class JoinedScenario : public AnalyzerFixture {
 public:
     JoinedScenario() {
@@ -636,7 +637,7 @@ TEST(Analyzer, IndirectAckRulesOutBlockedUdp) {
     EXPECT_EQ(scenario.loss(), 1.0);
 }
 
-/// What a tap has found goes on being measured once we have joined.
+/// Packet loss measured in Observe mode keeps being updated after a join.
 TEST(Analyzer, PacketLossKeepsUpdatingAfterJoin) {
     JoinedScenario scenario;
     for (int i = 0; i < 64; ++i) {
@@ -673,7 +674,8 @@ TEST(Analyzer, PacketLossExpiresWithoutPings) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-/// The links of a member are shown while its tables come, however many of its pings are lost.
+/// A node's link results stay valid while its member list can be fetched, even if all pings are
+/// lost.
 TEST(Analyzer, LostPingsAreNotDowntime) {
     AnalyzerFixture scenario;
     for (int i = 0; i < 10; ++i) {
@@ -686,7 +688,7 @@ TEST(Analyzer, LostPingsAreNotDowntime) {
     EXPECT_FALSE(scenario.status().find("c")->linksValidFrom());
 }
 
-/// Whoever joins knows nobody for a moment.
+/// A joining node briefly has no peers in its member list.
 TEST(Analyzer, EmptyLocalViewDisputesNoMember) {
     AnalyzerFixture scenario;
     scenario.pollRound({"a"});
@@ -701,7 +703,7 @@ TEST(Analyzer, EmptyLocalViewDisputesNoMember) {
     }
 }
 
-/// A process that is let go on answers what waited for it, a ping by stream first.
+/// A resumed process answers its queued requests, starting with a TCP ping.
 TEST(Analyzer, SingleTcpAckAfterHangIsNotStalledGossip) {
     AnalyzerFixture scenario;
     scenario.pollRound({"a", "b", "c"});
@@ -1021,7 +1023,8 @@ TEST(Analyzer, GracefulRollingRestartIsOneInfoFinding) {
         << scenario.dump();
 }
 
-/// `away` are silent for `rounds` of five seconds, and held dead by the others.
+/// Makes the `down` nodes refuse connections for `rounds` rounds of five seconds, while their peers
+/// report them dead.
 void takeDown(AnalyzerFixture& scenario, const std::vector<std::string>& all,
               const std::vector<std::string>& down, int rounds) {
     std::vector<std::string> rest = all;
@@ -1069,14 +1072,14 @@ TEST(Analyzer, DeadNodesSupersedeFlapping) {
     EXPECT_EQ(scenario.status().headline.text.english().rfind("4 members are dead", 0), 0u)
         << scenario.dump();
     EXPECT_EQ(scenario.count(CauseCode::Flapping), 0u) << scenario.dump();
-    // What is there now is another process.
+    // The node has restarted, so its earlier flapping no longer counts.
     for (int i = 0; i < 3; ++i) {
         scenario.wait(5s).pollRound(all, [](ViewBuilder& view) { view.alive("a-05", 20); });
         EXPECT_EQ(scenario.count(CauseCode::Flapping), 0u) << scenario.dump();
     }
 }
 
-/// Alertmanager takes a new name with each start.
+/// Alertmanager takes a new name on every start.
 TEST(Analyzer, NewNameAtDeadNodesAddressIsSuccessor) {
     AnalyzerFixture scenario;
     const auto peers = memberNames("a", 3);
@@ -1098,7 +1101,7 @@ TEST(Analyzer, NewNameAtDeadNodesAddressIsSuccessor) {
     EXPECT_EQ(scenario.dump().find("b-new was started anew"), std::string::npos) << scenario.dump();
 }
 
-/// One computer looks in now and then, each time under another name.
+/// One host joins repeatedly under alternating names.
 TEST(Analyzer, LeftNodeDoesNotCauseDuplicateAddress) {
     const auto peers = memberNames("a", 3);
     const std::string address = "10.9.0.9:7946";
@@ -1347,7 +1350,7 @@ TEST(Analyzer, StaleLeaveIntentPersistsAfterPushPull) {
     EXPECT_EQ(rounds(), 1u) << scenario.dump();
     atN2 = 7;
     EXPECT_EQ(rounds(), 1u) << scenario.dump();
-    // It joined again.
+    // The node has rejoined.
     atN1 = atN2 = 9;
     EXPECT_EQ(rounds(), 0u) << scenario.dump();
 }
@@ -1362,7 +1365,7 @@ TEST(Analyzer, DetectsStaleLeaveIntentInAnyPollOrder) {
     };
     AnalyzerFixture scenario;
     analysis(scenario);
-    // Whoever looks once is told to look again, and then it is plain.
+    // A one-shot poll is asked to recheck, and the second poll confirms the finding.
     ASSERT_TRUE(scenario.status().undecidedUntil);
     analysis(scenario.wait(*scenario.status().undecidedUntil - scenario.status().at));
     EXPECT_EQ(scenario.count(CauseCode::StaleLeaveIntent), 1u) << scenario.dump();
@@ -1388,7 +1391,7 @@ TEST(Analyzer, RestartsUnderNewNamesAreOneCrashLoop) {
     EXPECT_EQ(scenario.findings()[0].cause, CauseCode::CrashLoop);
 }
 
-/// a2 is gone, and at its address sits b3, which came with b1; `more` adds to their tables.
+/// Stops a2, then adds b1 and b3, with b3 at a2's address. `more` extends the member lists.
 void mergeAtReusedAddress(AnalyzerFixture& scenario,
                           const std::function<void(ViewBuilder&)>& more) {
     const auto addAt = [](ViewBuilder& view, const char* name, const char* address) {

@@ -40,7 +40,7 @@ TEST(EndpointCauses, EverySymptomHasACause) {
     for (int i = 0; i <= static_cast<int>(VersionConflict); ++i) {
         const auto symptom = static_cast<EndpointSign>(i);
         if (symptom == NoAck) {
-            continue;  // Unanswered pings always come with something that streams did.
+            continue;  // NoAck never occurs without a sign from the TCP check.
         }
         for (const EndpointSigns& extra : {EndpointSigns{}, EndpointSigns{NoAck},
                                            EndpointSigns{UdpAck}, EndpointSigns{OtherPort}}) {
@@ -53,23 +53,23 @@ TEST(EndpointCauses, EverySymptomHasACause) {
 
 TEST(EndpointCauses, NeverSelectsExcludedCause) {
     const std::pair<EndpointSigns, const char*> all[] = {
-        // A process that answers a ping does not stand still.
+        // A process that answers a ping is not hung.
         {{Unresponsive, UdpAck}, "out-of-handles"},
         {{Unresponsive, NoAck}, "hung"},
         {{Unresponsive, NoAck, TcpAck}, "stuck-callback"},
-        // A send that this computer refuses says nothing about the other end.
+        // A send that this host blocks proves nothing about the remote end.
         {{Refused, NoAck, Forbidden}, "own-firewall"},
         {{MemberList, NoAck, Forbidden}, "own-firewall"},
         {{Refused, NoAck}, "nothing-listens"},
         {{Refused, UdpAck}, "tcp-blocked"},
         {{NoRoute, UdpAck}, "tcp-blocked"},
-        // Who acknowledges a datagram has our label.
+        // A UDP ack proves that the label matches.
         {{Closed, UdpAck}, "tcp-blocked"},
         {{Closed, NoAck, LabelMismatch}, "label"},
         {{Closed, NoAck, LabelUnsupported}, "not-memberlist"},
         {{Closed, NoAck, LabelUnsupported, OtherPort}, "rpc-port"},
         {{Closed, TcpAck, NoAck}, "busy"},
-        // With a key of ours that opens the answer, the key is not missing.
+        // If a secondary key works, only the key order is wrong.
         {{KeyRefused, NoAck, OtherKeyAccepted, MemberList}, "key-order"},
         {{Encrypted, NoAck}, "no-key"},
         {{MemberList, NoAck}, "udp-blocked"},

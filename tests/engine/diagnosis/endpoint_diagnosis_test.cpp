@@ -47,7 +47,7 @@ std::string_view causeLabel(const std::optional<CauseCode>& cause) {
 }
 constexpr std::optional<CauseCode> kHealthy = std::nullopt;
 
-/// It must come with everything a person needs.
+/// Expects a diagnosis with `cause` that has text, evidence and advice.
 void expectComplete(const std::optional<EndpointDiagnosis>& finding,
                     std::optional<CauseCode> cause) {
     ASSERT_TRUE(finding);
@@ -101,7 +101,7 @@ TEST(EndpointDiagnosis, ChecksInboundReachabilityBeforeJoin) {
     EXPECT_EQ(finding.inbound, InboundStatus::Closed);
     expectComplete(finding, CauseCode::UdpBlocked);
 
-    // Where nothing can be read nothing is known of the way back either.
+    // If the member list cannot be fetched, inbound reachability is unknown too.
     member.security = test::securityWith({test::testKey('k')});
     EXPECT_EQ(diagnoseForJoin(member, localAddress).inbound, InboundStatus::NotMeasured);
 }
@@ -338,7 +338,7 @@ TEST(EndpointDiagnosis, DetectsClosingTlsServerByClientHello) {
 }
 
 TEST(EndpointDiagnosis, DetectsWaitingTlsServerByClientHello) {
-    // Alertmanager's does.
+    // Alertmanager's TLS server behaves this way.
     ScriptedPeer peer;
     peer.stream = [](const base::Bytes& request) {
         return request.front() == 0x16 ? hexReply("15030300020228") : StreamResponse{};
@@ -529,7 +529,7 @@ TEST(EndpointDiagnosis, FindsAcceptedSecondaryKey) {
         << finding->text.english();
 }
 
-/// Several members, each at an address of its own or all behind one.
+/// A set of scripted members with separate or shared addresses.
 struct Members {
     std::vector<FakeMember> all;
 
@@ -537,7 +537,7 @@ struct Members {
         all.emplace_back();
         all.back().name = name;
     }
-    /// Everybody lists everybody, at these addresses in turn.
+    /// Gives every member the same member list, with `addresses` assigned in order.
     void list(const std::vector<std::string>& addresses) {
         std::vector<FakeMember::Entry> table;
         for (std::size_t i = 0; i < all.size(); ++i) {
@@ -571,7 +571,7 @@ TEST(EndpointDiagnosis, ReportsSwappedAddresses) {
     }
 }
 
-/// Each new stream leads to the next of three members.
+/// Diagnoses an address that routes each new connection to the next of three members.
 std::optional<EndpointDiagnosis> diagnoseBehindBalancer(const std::vector<std::string>& addresses) {
     ScriptedPeer peer;
     Members members;
@@ -611,7 +611,7 @@ TEST(EndpointDiagnosis, ForwardedPortIsHealthy) {
     EXPECT_EQ(finding->node, "a");
 }
 
-/// The same verdicts from a node as it is, with no script.
+/// Diagnoses a real swim node instead of a scripted peer.
 std::optional<CauseCode> diagnoseRealNode(test::HostConfig plan, wire::Security local) {
     test::VirtualNetwork network;
     plan.name = "real";
@@ -664,7 +664,7 @@ TEST(EndpointDiagnosis, DiagnosesRealNodes) {
     EXPECT_EQ(diagnoseRealNode(labeled, test::securityWith({}, "eu")), kHealthy);
 }
 
-/// Of a simulated host, after `harm`.
+/// Diagnoses a simulated host after applying `injectFault`.
 std::optional<CauseCode> diagnoseSimulatedHost(
     const std::function<void(sim::Cluster&)>& injectFault) {
     test::PolledCluster polled(test::convergedCluster(3));

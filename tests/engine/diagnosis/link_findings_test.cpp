@@ -193,7 +193,7 @@ TEST(LinkFindings, UnpingableNodeWithWorkingTcpHasBlockedUdp) {
             if (probe.from == "a-02" || probe.to == "a-02") {
                 fail(probe);
             }
-            // It does not even hear what it is asked.
+            // The node does not even receive the probe request.
             if (probe.from == "a-02") {
                 probe.verdict = poller::LinkProbed::Verdict::HelperUnresponsive;
             }

@@ -17,7 +17,7 @@ std::vector<std::string> concat(std::vector<std::string> a, const std::vector<st
     return a;
 }
 
-/// Each of `mine` holds itself and its like alive and `theirs` as given.
+/// Adds a view for each node in `group` that lists the group as alive and `otherGroup` in `state`.
 void addGroupViews(AnalyzerFixture& scenario, const std::vector<std::string>& group,
                    const std::vector<std::string>& otherGroup, poller::ReportedState state) {
     for (const std::string& observer : group) {
@@ -44,7 +44,7 @@ TEST(Partitions, DetectsTwoGroups) {
     EXPECT_EQ(finding->severity, Severity::Critical);
     EXPECT_EQ(finding->nodes, concat(right, left));
     EXPECT_EQ(finding->evidence[0].english(), "a-01, a-02 and a-03 say of the others: dead (6)");
-    // What the split explains is not told member by member.
+    // Symptoms that the partition explains get no findings of their own.
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
@@ -71,7 +71,7 @@ TEST(Partitions, DeadMemberIsNotAGroup) {
     AnalyzerFixture scenario;
     auto all = memberNames("a", 4);
     scenario.pollAll(all);
-    // Its last answer still holds everybody alive, and it does not answer any more.
+    // The node no longer responds, but its last view still lists all peers as alive.
     const auto rest = memberNames("a", 3);
     scenario.wait(5s).feedNoResponse("a-04", poller::FetchError::TimedOut);
     scenario.pollAll(rest, [](ViewBuilder& view) { view.dead("a-04"); });
@@ -118,7 +118,8 @@ TEST(Partitions, ReportsDisjointMemberLists) {
     EXPECT_EQ(scenario.text(CauseCode::Partition), "split in two: a-01 and a-02 | b-01 and b-02");
 }
 
-/// As side(), but of the others the first is still held alive.
+/// Like addGroupViews() with dead peers, except that the first node of `otherGroup` is still listed
+/// as alive.
 void addLaggingGroupViews(AnalyzerFixture& scenario, const std::vector<std::string>& group,
                           const std::vector<std::string>& otherGroup) {
     for (const std::string& observer : group) {

@@ -7,8 +7,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Hundreds of members that cannot be reached make a round long, and whoever answered at its
-/// beginning is still there.
+/// Hundreds of unreachable nodes prolong a round. Responses from its start must not become stale
+/// meanwhile.
 TEST(PollCadence, SlowRoundExtendsStaleTimeout) {
     PollCadence cadence;
     poller::PollProgress progress;

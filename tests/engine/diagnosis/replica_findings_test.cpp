@@ -55,7 +55,7 @@ TEST(ReplicaFindings, IgnoresSilenceThatIsStillReplicating) {
     AnalyzerFixture scenario;
     int round = 0;
     pollWithUserState(scenario, memberNames("am", 3), 6, [&](const std::string& observer) {
-        // Each round has a silence of its own, which am-03 gets a round later.
+        // Each round adds a silence, which am-03 receives one round later.
         round += observer == "am-01" ? 1 : 0;
         AlertmanagerBuilder builder;
         const int known = observer == "am-03" ? round - 1 : round;
@@ -109,7 +109,7 @@ TEST(ReplicaFindings, LaggingReplicaIsOneFinding) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-/// Grafana's parts of one organisation, with one silence.
+/// Encodes the Grafana state of one organization with one silence.
 base::Bytes makeOrganizationState(const std::string& number, const std::string& silence) {
     const auto parts =
         apps::decodeFullState(AlertmanagerBuilder().silence(silence, "m", kWall + 24h).build());

@@ -122,7 +122,7 @@ TEST(SerfFindings, AcknowledgedNodeStaysDeadUntilItReturns) {
     EXPECT_EQ(scenario.status().headline.severity, Severity::Critical);
     EXPECT_FALSE(scenario.analyzer().acknowledge("db-3", false));
     ASSERT_TRUE(scenario.analyzer().acknowledge("db-3", true));
-    // It is a member again, and is missed when it dies anew.
+    // The node rejoins, so its next failure is reported again.
     const std::vector<std::string> four{"db-3", "s-01", "s-02", "s-03"};
     for (int i = 0; i < 3; ++i) {
         scenario.wait(5s).pollRound(four).status();

@@ -19,7 +19,7 @@ poller::LinkProbed makeNack(const std::string& from, base::Duration probeTimeout
     return probe;
 }
 
-/// A pulse every 5 s.
+/// Creates a reverse probe event that reports `probes` probes in five seconds.
 poller::ReverseProbeReceived makeReverseProbe(const std::string& node, double probes) {
     poller::ReverseProbeReceived probe;
     probe.node = probe.advertisedName = node;
@@ -75,7 +75,7 @@ TEST(SettingFindings, ReportsLowProbeRate) {
               "a-02 probes every 5 s, the others about every 1 s");
 }
 
-/// Members ping for each other as long as one of them is not reached, and not all equally often.
+/// While a node is unreachable, members send indirect pings at uneven rates.
 TEST(SettingFindings, IgnoresRatesDistortedByIndirectPings) {
     for (const double probes : {1.0, 8.75}) {
         AnalyzerFixture scenario;
@@ -91,8 +91,8 @@ TEST(SettingFindings, IgnoresRatesDistortedByIndirectPings) {
     }
 }
 
-/// A member that probes every 10 s has pinged once or not at all since the last pulse, and more
-/// often when others ask it to ping for them.
+/// A member that probes every 10 s sends zero or one ping between reverse probes, and more when it
+/// pings on behalf of peers.
 TEST(SettingFindings, AveragesRateOverManySamples) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);

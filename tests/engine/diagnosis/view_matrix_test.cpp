@@ -8,7 +8,7 @@
 namespace swimscope::diagnosis {
 namespace {
 
-/// What a table keeps of each member is what a look at all its columns finds.
+/// Expects the cached summary of each member to match a scan of all columns.
 void expectValidSummaries(const ViewMatrix& matrix) {
     for (std::size_t member = 0; member < matrix.members().size(); ++member) {
         std::uint32_t highest = 0;

@@ -138,7 +138,7 @@ TEST(EventQueue, TruncatesPayloadsOverByteLimit) {
     EXPECT_LE(totalBytes, kBytes);
     EXPECT_EQ(messageIn(batch.records.front()).omitted, 0u);
     EXPECT_EQ(messageIn(batch.records.back()).bytes.size(), EventQueue::kTruncatedPayloadSize);
-    // With the queue empty there is room again, for a payload of any size.
+    // An empty queue accepts a payload of any size.
     queue.put(message(3 * kBytes));
     ASSERT_TRUE(queue.take(batch));
     EXPECT_EQ(messageIn(batch.records.front()).omitted, 0u);

@@ -7,7 +7,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Wakes once a second, and hears nothing.
+/// State machine that ticks once per second and ignores all input.
 struct Ticker final : StateMachine {
     void datagram(base::Instant, const base::Endpoint&, base::BytesView) override {}
     void datagramFailed(base::Instant, const base::Endpoint&, const NetworkError&) override {}

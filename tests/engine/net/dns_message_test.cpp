@@ -13,7 +13,8 @@ base::Bytes hex(const char* text) {
     return bytes;
 }
 
-/// Header, the question "a.b", a CNAME, an A record behind a pointer, an AAAA record.
+/// A response with the question "a.b", a CNAME, an A record with a compressed name and an AAAA
+/// record.
 base::Bytes answer() {
     return hex(
         "0007 8180 0001 0003 0000 0000 0161 0162 00 00ff 0001"
@@ -45,7 +46,7 @@ TEST(DnsMessage, DecodesOnlyAddressRecords) {
     EXPECT_TRUE(found->services.empty());
 }
 
-/// The question "_g.b" and an SRV record of port 7946 whose host is this name.
+/// A response with the question "_g.b" and an SRV record for port 7946 on the given host.
 base::Bytes service(const char* length, const char* host) {
     return hex((std::string("0007 8180 0001 0001 0000 0000 025f67 0162 00 0021 0001"
                             "c00c 0021 0001 0000003c ") +
@@ -66,7 +67,7 @@ TEST(DnsMessage, HandlesSrvQueryAndResponse) {
 }
 
 TEST(DnsMessage, TerminatesOnPointerLoop) {
-    // The pointer leads to the label before it.
+    // The pointer refers to the label directly before it.
     const auto found = decodeAnswer(service("000a", "0161 c028"), 7);
     ASSERT_TRUE(found);
     EXPECT_LE(found->services.at(0).host.size(), 300u);

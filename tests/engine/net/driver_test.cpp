@@ -9,7 +9,7 @@ namespace {
 
 using io::ExchangeId;
 
-/// Answers datagrams and streams with what it was sent, and remembers what it saw.
+/// State machine that records its input and optionally echoes packets and stream data.
 struct EchoMachine final : io::StateMachine {
     void datagram(base::Instant, const base::Endpoint& from, base::BytesView bytes) override {
         lastDatagram = std::string(base::asText(bytes));
@@ -187,7 +187,7 @@ TEST_F(DriverTest, ServesMultipleAddresses) {
     v4.perform(io::OpenStream{{1}, locals[0], std::chrono::seconds(60)});
     v6.perform(io::OpenStream{{1}, locals[1], std::chrono::seconds(60)});
     ASSERT_TRUE(runUntil(loop, [&] { return machine.accepted == 2; }));
-    // What leaves takes the first socket that reaches its address, from the bound port.
+    // Outgoing packets use the first socket that can reach the destination.
     v4.machine.echoes = true;
     v6.machine.echoes = true;
     for (const Host* to : {&v4, &v6}) {

@@ -9,7 +9,7 @@
 
 namespace swimscope::net {
 
-/// Writes down every input as one word and asks for what a test puts into `actions`.
+/// Records each input as a short string and returns the actions that the test puts in `actions`.
 struct RecordingMachine final : io::StateMachine {
     void datagram(base::Instant, const base::Endpoint&, base::BytesView bytes) override {
         record("datagram " + std::string(base::asText(bytes)));
@@ -51,7 +51,7 @@ struct RecordingMachine final : io::StateMachine {
     std::optional<base::Instant> due;
 };
 
-/// Does to everything what the test says.
+/// Gate whose decisions are set through public fields.
 struct FakeGate final : TrafficGate {
     PacketDecision filterOutgoing(base::Instant, const base::Endpoint&, base::BytesView) override {
         return decision;
@@ -73,13 +73,13 @@ struct FakeGate final : TrafficGate {
     base::Duration processingDelay{};
 };
 
-/// A machine behind a gate, in a time that the test moves.
+/// A gated state machine with a virtual clock.
 struct GateFixture {
     base::Instant now{std::chrono::hours(1)};
     RecordingMachine inner;
     FakeGate gate;
     GatedMachine machine{inner, gate};
-    /// Everything that got to the sockets, as one word each.
+    /// The actions that reached the sockets, each as a short string.
     std::vector<std::string> sockets;
 
     void perform(io::Action action) {
@@ -95,7 +95,7 @@ struct GateFixture {
         machine.streamData(now, id, base::toBytes(text));
         drain();
     }
-    /// Moves on, calling expire() exactly when it is wanted.
+    /// Advances the clock, calling expire() at each deadline.
     void advance(base::Duration duration) {
         const base::Instant end = now + duration;
         for (int turns = 0; turns < 10'000; ++turns) {

@@ -22,7 +22,7 @@ namespace {
 
 using asio::ip::tcp;
 
-/// Answers every TCP question with 10.0.0.1 and ::1, or never.
+/// Fake DNS server that responds to a TCP query with 10.0.0.1 and ::1, or not at all.
 class FakeDns {
 public:
     explicit FakeDns(Loop& loop)
@@ -38,7 +38,7 @@ public:
 
     bool silent = false;
     bool empty = false;
-    /// Two instances of a service instead, both at "localhost".
+    /// If true, responds with two SRV records for "localhost" instead.
     bool service = false;
     std::string lastQuery;
 
@@ -189,7 +189,7 @@ TEST(NameServer, ReadsGivenFile) {
     EXPECT_FALSE(nameServerFrom(path)());
 }
 
-/// Looks up nothing until it is told to: a server that does not answer.
+/// Lookup function that blocks on the host "slow" until released, like an unresponsive DNS server.
 class BlockingLookup {
 public:
     ~BlockingLookup() { unblock(); }
@@ -239,7 +239,7 @@ TEST(SlowLookup, DoesNotBlockDestruction) {
             resolver.resolve("slow", 1, [&](auto, auto) { answered = true; });
         }
     }
-    // The destructors did not wait: the server answers only now, and nobody is there to hear it.
+    // The destructors did not wait. The lookups finish only now, and their results are dropped.
     server.unblock();
     EXPECT_FALSE(answered);
 }

@@ -10,7 +10,7 @@
 
 namespace swimscope::net {
 
-/// Turns the loop until `done()`; false when that has not happened within a minute.
+/// Runs the loop until `done()` returns true. Returns false after one minute.
 template <typename Predicate>
 bool runUntil(Loop& loop, Predicate done) {
     const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(60);

@@ -123,7 +123,7 @@ TEST_F(TcpChannelTest, PeerCanWriteAfterHalfClose) {
     server.close(serverInbox.last);
     ASSERT_TRUE(runUntil(loop, [&] { return atClient().ended; }));
     EXPECT_EQ(base::asText(atClient().bytes), "bye");
-    // Takes the late bytes away instead of resetting the connection.
+    // The server discards late bytes instead of resetting the connection.
     client.send(kFirst, base::toBytes("late"));
     client.close(kFirst);
     EXPECT_TRUE(runUntil(loop, [&] { return client.isIdle() && server.isIdle(); }));
@@ -150,7 +150,7 @@ TEST_F(TcpChannelTest, ReportsDialFailure) {
 }
 
 TEST_F(TcpChannelTest, DialTimesOut) {
-    // A listener that never accepts, with its queue full, leaves further dials unanswered.
+    // A listener with a full backlog leaves further connection attempts pending.
     tcp::acceptor stalled(loop.context(), tcp::v4());
     stalled.bind({asio::ip::address_v4::loopback(), 0});
     stalled.listen(0);

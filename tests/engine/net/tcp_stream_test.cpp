@@ -15,7 +15,7 @@ namespace {
 
 using asio::ip::tcp;
 
-/// A stream on one end, a bare socket on the other.
+/// Connects a TcpStream to a plain socket.
 struct TcpStreamTest : testing::Test, TcpStream::Owner {
     void streamOpened(TcpStream&) override { opened = true; }
     void streamData(TcpStream&, base::BytesView bytes) override { received += base::asText(bytes); }

@@ -14,7 +14,7 @@
 #include "tests/support/heap_meter.h"
 #include "tests/support/securities.h"
 
-/// Peers that mean harm: each costs bounded memory and time, and one clear sentence.
+/// Tests that malicious peers cause only bounded memory use, bounded delay and one readable error.
 namespace swimscope::poller {
 namespace {
 
@@ -23,7 +23,7 @@ using namespace std::chrono_literals;
 constexpr std::size_t kMiB = std::size_t{1} << 20;
 const base::Endpoint kHostileAddress{base::IpAddress::v4(10, 0, 0, 66), 7946};
 
-/// A watcher that peeks at a peer whose every byte the test decides.
+/// Runs a poller against a peer whose responses are fully controlled by the test.
 class HostilePeer {
 public:
     explicit HostilePeer(std::vector<base::Bytes> keys = {},
@@ -35,7 +35,7 @@ public:
         m_before = test::g_heap.current;
     }
 
-    /// False when the watcher does not listen any more.
+    /// Sends bytes to the poller. Returns false once the poller has closed the stream.
     bool feed(base::BytesView bytes) {
         if (!m_stream) {
             return false;
@@ -65,7 +65,7 @@ public:
         m_poller.expire(m_now);
         drain();
     }
-    /// Answers nothing any more until the watcher has said its last word.
+    /// Advances time without responding until the poller emits its final result.
     void runUntilDone() {
         for (int i = 0; i < 200 && !m_result; ++i) {
             const auto due = m_poller.deadline();
@@ -85,7 +85,7 @@ public:
     base::Duration elapsed() const { return m_now - base::Instant{}; }
     std::size_t streams() const { return m_streams; }
     std::size_t fed() const { return m_fed; }
-    /// Most memory that it took to hear the peer out.
+    /// Returns the peak heap growth in bytes since the start of the fetch.
     std::size_t peakMemory() const { return test::g_heap.peak - m_before; }
     Poller& poller() { return m_poller; }
 
@@ -192,7 +192,7 @@ TEST(Hostile, TruncatesEndlessNodeList) {
 TEST(Hostile, BoundsMemoryForTinyNodes) {
     HostilePeer peer;
     peer.feed(header(1048576, 0));
-    // An empty map is a node without a name.
+    // An empty msgpack map decodes as a node without a name.
     peer.feed(base::Bytes(1048576, 0x80));
     peer.runUntilDone();
     ASSERT_TRUE(peer.isDone());
@@ -343,7 +343,8 @@ TEST(Hostile, RandomBytesNeverDoHarm) {
             rest = rest.subspan(piece);
         }
         random.below(2) == 0 ? peer.close() : peer.reset();
-        // Whoever was named is guessed at by stream pings, which get more of the same.
+        // The poller follows up with TCP pings for the listed names. Reply to them with the same
+        // bytes.
         for (int i = 0; i < 100 && !peer.isDone(); ++i) {
             peer.feed(bytes);
             peer.close();

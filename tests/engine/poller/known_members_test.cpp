@@ -48,7 +48,7 @@ TEST(KnownMembers, UsesAddressOfHighestIncarnation) {
     EXPECT_EQ(members.findByAddress(nodeAddress(2)), nullptr);
 }
 
-/// A /64 holds more hosts than anybody could ask.
+/// A /64 is too large to act as a limit, so IPv6 seeds use a /120.
 TEST(KnownMembers, Ipv6SeedSubnetHasSameSizeAsIpv4) {
     const auto parseIp = [](const char* text) { return base::IpAddress::parse(text).value(); };
     KnownMembers members(7946);
@@ -107,7 +107,7 @@ TEST(KnownMembers, EnforcesMemberLimit) {
     members.addView(view("a", rows));
     EXPECT_EQ(members.all().size(), kMaxHosts);
     EXPECT_EQ(members.liveCount(), kMaxHosts);
-    // The last ones get room when the first ones go, and all counts stay right.
+    // The excess members are admitted once others are removed, and the counts stay consistent.
     members.addView(view("b", {rows.begin() + 10, rows.end()}));
     members.addView(view("a", {rows.begin() + 10, rows.end()}));
     members.addView(view("b", {rows.end() - 1, rows.end()}));

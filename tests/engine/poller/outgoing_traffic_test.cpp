@@ -14,14 +14,14 @@
 #include "engine/wire/stream_codec.h"
 #include "tests/support/polled_cluster.h"
 
-/// The proof that a watcher only asks: everything that it emits in a long run is read.
+/// Verifies that the poller is read-only by decoding all traffic that it sends during long runs.
 namespace swimscope::poller {
 namespace {
 
 using test::PolledCluster;
 using namespace std::chrono_literals;
 
-/// Reads what leaves a watcher, byte for byte, as the member would that gets it.
+/// Decodes the poller's outgoing traffic as a member would and fails on unexpected messages.
 class TrafficValidator final : public wire::PacketSink {
 public:
     explicit TrafficValidator(const sim::Secrets& secrets) : m_security(secrets.security()) {}
@@ -39,7 +39,7 @@ public:
             finish(close->id);
         }
     }
-    /// Judges the streams that nobody closed.
+    /// Validates the streams that are still open.
     void finish() {
         while (!m_streams.empty()) {
             finish(m_streams.begin()->first);
@@ -85,7 +85,7 @@ private:
         ADD_FAILURE() << "a stream that is no question: " << base::toHex(bytes);
     }
 
-    /// True when the stream is one question, the whole of it and nothing else.
+    /// Returns true if the stream contains exactly one empty push/pull or ping.
     bool isSingleRequest(const base::Bytes& bytes, const wire::Security& security) {
         using Decoder = wire::StreamDecoder;
         Decoder decoder(security, Decoder::Role::Acceptor);
@@ -107,7 +107,8 @@ private:
         return std::holds_alternative<wire::Ping>(decoder.message());
     }
 
-    /// What the doctor tries on somebody who may speak something else: no memberlist message.
+    /// Returns true for the non-memberlist byte sequences that endpoint checks use to detect other
+    /// protocols.
     bool isProtocolCheck(const base::Bytes& bytes) {
         const std::string_view text = base::asText(bytes);
         const bool lines =
@@ -127,7 +128,7 @@ private:
     int m_messages = 0;
 };
 
-/// What happens to the members, without what is said about visitors.
+/// Hashes the members' events, excluding those that the poller's requests cause directly.
 class MemberEventHasher final : public sim::RunListener {
 public:
     void onEvent(const events::EventRecord& record) override {
@@ -141,7 +142,7 @@ public:
     sim::TraceHash hash;
 };
 
-/// Everything that a member table says.
+/// The contents of one node's member list.
 using MemberListSnapshot =
     std::vector<std::tuple<std::string, std::string, std::uint32_t, int, std::string>>;
 std::map<std::string, MemberListSnapshot> memberLists(const sim::Cluster& cluster) {
@@ -171,7 +172,7 @@ sim::ClusterOptions thirtyNodeCluster(std::vector<base::Bytes> keys = {}, std::s
     return options;
 }
 
-/// An eventful hour: crashes, goodbyes, returns, metadata, messages, and processes that hang.
+/// Schedules an hour of crashes, leaves, restarts, metadata updates, broadcasts and process hangs.
 void planFaults(sim::Cluster& cluster, bool hangs = true) {
     const auto at = [&cluster](base::Duration when, sim::Fault fault) {
         cluster.at(base::Instant{} + when, [&cluster, fault] {
@@ -214,7 +215,8 @@ TEST(OutgoingTraffic, PollingDoesNotAffectMemberEvents) {
             cluster = without.get();
         }
         cluster->addListener(&members);
-        // Whoever hangs is pinged, and gossip rides on its ack when it goes on.
+        // Hangs are excluded, because the poller pings a hung node and its late ack would consume
+        // gossip.
         planFaults(*cluster, /*hangs=*/false);
         if (polled) {
             with->command(PollCluster{{with->addressOf(1)}, 5s});
@@ -229,8 +231,8 @@ TEST(OutgoingTraffic, PollingDoesNotAffectMemberEvents) {
     EXPECT_TRUE(run(false) == run(true));
 }
 
-/// Does everything that a watcher can do for `length`, reads all that it says meanwhile, and
-/// compares what the members believe in the end with a run that nobody watched.
+/// Runs all poller activities for `length` and validates the traffic. Then compares the final
+/// member lists with those of a run without a poller.
 void runAllActivities(const sim::ClusterOptions& clusterOptions, base::Duration length) {
     sim::Cluster baseline(clusterOptions);
     planFaults(baseline);

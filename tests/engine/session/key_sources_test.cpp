@@ -15,7 +15,7 @@ constexpr const char* kOne = "MDEyMzQ1Njc4OWFiY2RlZg==";
 constexpr const char* kTwo = "ZmVkY2JhOTg3NjU0MzIxMA==";
 constexpr const char* kThree = "AAAAAAAAAAAAAAAAAAAAAA==";
 
-/// A file of this content for as long as it lives.
+/// Temporary key file that is removed on destruction.
 struct KeyFile {
     explicit KeyFile(const std::string& content) { std::ofstream(path) << content; }
     KeyFile(const KeyFile&) = delete;

@@ -19,7 +19,7 @@ std::vector<std::uint32_t> slotsOf(const BroadcastBucket& bucket) {
     return slots;
 }
 
-/// The next one for a draw with so much room left.
+/// Takes the next entry that fits in `space` bytes and returns its slot.
 std::optional<std::uint32_t> take(BroadcastBucket& bucket, std::size_t space) {
     std::vector<BroadcastBucket::Item> taken;
     const auto run = bucket.takeRun(space, /*overhead=*/0, /*max=*/1, taken);
@@ -94,7 +94,7 @@ TEST(BroadcastBucket, RunHasOneLengthAndFillsSpace) {
     EXPECT_EQ(slotsOf(bucket), std::vector<std::uint32_t>{1});
 }
 
-/// Prints its seed when it fails.
+/// Randomized test that prints its seed on failure.
 TEST(BroadcastBucket, AddRunEqualsRepeatedAdd) {
     for (std::uint64_t seed = 1; seed <= 500; ++seed) {
         base::Random random(seed);
@@ -117,7 +117,7 @@ TEST(BroadcastBucket, AddRunEqualsRepeatedAdd) {
     }
 }
 
-/// Against a plain sorted list; prints its seed when it fails.
+/// Randomized comparison with a sorted list. Prints its seed on failure.
 TEST(BroadcastBucket, MatchesSortedListModel) {
     constexpr std::uint64_t kSeed = 42;
     base::Random random(kSeed);

@@ -15,7 +15,7 @@ SharedBytes filled(char fill, std::size_t length) {
     return SharedBytes::make(length, static_cast<std::uint8_t>(fill));
 }
 
-/// A number for each name of a test; the empty one is nobody.
+/// Assigns a subject ID to each name. The empty name maps to kNoSubject.
 BroadcastQueue::Subject subjectFor(const std::string& name) {
     static std::map<std::string, BroadcastQueue::Subject> numbers;
     if (name.empty()) {
@@ -37,7 +37,7 @@ std::vector<std::string> transmit(BroadcastQueue& queue, std::size_t overhead, s
     return texts;
 }
 
-/// The library writes an empty list as null.
+/// Converts a JSON list. Go encodes an empty list as null.
 std::vector<std::string> texts(const nlohmann::json& list) {
     return list.is_null() ? std::vector<std::string>{} : list.get<std::vector<std::string>>();
 }
@@ -113,7 +113,7 @@ TEST(BroadcastQueue, EncodesLazyEntriesOnTransmit) {
     queue.queue(1, filled('N', 3));
     queue.release(2);
     fills = "???";
-    // The newer news replaced B, and C was kept for when nobody can write it any more.
+    // B was replaced by the newer broadcast, and C was encoded when its subject was released.
     EXPECT_EQ(transmit(queue, 0, 10, 4), (std::vector<std::string>{"Nx3", "Cx7"}));
     EXPECT_EQ(transmit(queue, 0, 100, 2), (std::vector<std::string>{"?x5", "Nx3", "Cx7"}));
     EXPECT_TRUE(queue.empty());
@@ -155,7 +155,7 @@ TEST(BroadcastQueue, PrunesMostTransmittedFirst) {
     EXPECT_EQ(transmit(queue, 2, 100, 9), std::vector<std::string>{"Bx5"});
 }
 
-/// The fills of the entries that were dropped for something newer since the last call.
+/// Returns the tickets of entries that were replaced or evicted since the last call.
 std::vector<BroadcastQueue::Ticket> takeReplacedTickets(BroadcastQueue& queue) {
     std::vector<BroadcastQueue::TicketUpdate> updates;
     queue.takeUpdates(updates);
@@ -180,7 +180,7 @@ TEST(BroadcastQueue, PlainBroadcastInvalidatesOnlyPlainOnes) {
     queue.queuePlain(filled('C', 5), fillIs('A'), 5);
     EXPECT_EQ(takeReplacedTickets(queue), std::vector<BroadcastQueue::Ticket>{1});
     EXPECT_EQ(queue.size(), 4u);
-    // One that was told already is as old as one that was not.
+    // Entries that were already transmitted can be invalidated too.
     transmit(queue, 2, 1000, 9);
     queue.queuePlain(filled('D', 5), fillIs('B'), 6);
     EXPECT_EQ(takeReplacedTickets(queue), std::vector<BroadcastQueue::Ticket>{2});

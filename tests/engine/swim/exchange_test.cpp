@@ -14,7 +14,7 @@ wire::Security withKey(std::uint8_t fill) {
     return security;
 }
 
-/// What we say after reading `answer` in a push/pull that we started.
+/// Returns the error text for `answer` as the response to an outbound push/pull.
 std::string faultText(const wire::Security& security, const base::Bytes& answer) {
     Exchange exchange = Exchange::pushPull({1}, kPeer, 1, security);
     exchange.setOpened();

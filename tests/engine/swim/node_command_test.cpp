@@ -135,7 +135,7 @@ TEST(Broadcasting, ReportsProgress) {
     EXPECT_TRUE(group.b().hasEvent<MessageReceived>() || group.c().hasEvent<MessageReceived>());
 }
 
-/// Members that got a message.
+/// Counts the members that received a message.
 std::size_t countReceivers(TestCluster& group) {
     return static_cast<std::size_t>(
         std::count_if(group.hosts.begin(), group.hosts.end(),
@@ -255,7 +255,7 @@ TEST(Keys, EnablesEncryptionInRunningCluster) {
         EXPECT_FALSE(host->hasEvent<Rejected>());
         EXPECT_TRUE(host->node->security().verifyIncoming);
     }
-    // From here on plaintext is nobody's language.
+    // Plaintext is now rejected.
     group.network.inject(group.a(), kExternalAddress, base::Bytes{8, 1});
     EXPECT_FALSE(group.a().hasEvent<MessageReceived>());
 }
@@ -345,7 +345,7 @@ TEST(Commands, PayloadLimitsMatchAcceptedSizes) {
         const auto whole = answer(SendBestEffort{"b", base::Bytes(space.bestEffort, 'x')});
         EXPECT_EQ(whole->text.find("larger than"), std::string::npos) << whole->text;
         EXPECT_FALSE(answer(SendReliable{"b", base::Bytes(space.reliable + 1, 'x')})->ok);
-        // What we call small enough arrives.
+        // A message of exactly the reported limit is delivered.
         EXPECT_TRUE(answer(SendReliable{"b", base::Bytes(space.reliable, 'x')})->ok);
         const auto arrived = [&] {
             const auto messages = pair.b().all<MessageReceived>();

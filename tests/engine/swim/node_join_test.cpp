@@ -5,7 +5,7 @@
 namespace swimscope::swim {
 namespace {
 
-/// The outcome of joining a node with one key and label by another with its own.
+/// Joins `newcomer` to `seed` and returns the text of the result.
 std::string joinResultText(const HostConfig& seed, const HostConfig& newcomer) {
     VirtualNetwork network;
     HostConfig first = seed;

@@ -7,7 +7,7 @@
 namespace swimscope::swim {
 namespace {
 
-/// A node that says nothing by itself, so that a test sees only the exchange it asks for.
+/// Disables all periodic traffic, so that a test sees only the exchange it starts.
 HostConfig passiveConfig(std::string name) {
     HostConfig config = namedConfig(std::move(name));
     config.options.probeInterval = {};
@@ -154,7 +154,7 @@ TEST(Restart, SameNameAndAddressRejoinsByRefuting) {
             2s))
             << cleanly;
         ASSERT_TRUE(second.hasEvent<SelfRefuted>());
-        // Nobody accuses us: they only remember who we were.
+        // There is no suspecter, because the peers only had a stale record.
         EXPECT_EQ(second.all<SelfRefuted>().front().suspectedBy, "") << cleanly;
         EXPECT_FALSE(second.hasEvent<NameTaken>());
     }

@@ -9,7 +9,7 @@
 namespace swimscope::swim {
 namespace {
 
-/// What a lone node sends, decoded to its single messages.
+/// Captures all packets on the network and decodes them into messages.
 class SentMessages : public wire::PacketSink {
 public:
     explicit SentMessages(VirtualNetwork& network, wire::Security security = {})

@@ -27,7 +27,7 @@ TEST(Probing, DetectsFailureWithinBound) {
     group.network.kill(group.b());
     ASSERT_TRUE(group.runUntil([&] { return group.network.converged(3); }, 60s));
     const auto elapsed = group.network.now() - killed;
-    // At most one round of probes until somebody meets it, its probe, and the longest suspicion.
+    // Upper bound: one probe round, the probe itself and the maximum suspicion timeout.
     EXPECT_LT(elapsed, 4s + 2s + 18s);
     EXPECT_GE(elapsed, 3s);
     for (Host* host : {group.hosts[0], group.hosts[2], group.hosts[3]}) {
@@ -99,14 +99,14 @@ TEST(Probing, BlockedUdpIsFatalWithoutTcpFallback) {
     EXPECT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<Died>(); }, 60s));
 }
 
-/// Whether a node that asks nothing learns of its suspicion from the ping of the one who suspects.
+/// Returns true if a passive node learns from the suspecter's ping that it is suspected.
 bool pingTriggersRefutation(bool buddySystem) {
     VirtualNetwork network;
     HostConfig config = namedConfig("a");
     config.options.gossipInterval = {};
     config.options.buddySystem = buddySystem;
     Host& a = network.add(config);
-    // b asks nothing, so that only the ping of a can tell it.
+    // b initiates no traffic, so only a's ping can inform it.
     config = namedConfig("b");
     config.options.gossipInterval = {};
     config.options.probeInterval = {};
@@ -114,7 +114,7 @@ bool pingTriggersRefutation(bool buddySystem) {
     Host& b = network.add(config);
     network.join(b, a);
     EXPECT_TRUE(network.runUntil([&] { return network.converged(2); }, 30s));
-    // News that was waiting would take the place of the buddy system: pings carry it.
+    // Drain the broadcast queue first, so that piggybacked gossip does not mask the buddy system.
     EXPECT_TRUE(network.runUntil([&] { return a.node->counters().queued == 0; }, 60s));
     network.inject(a, kExternalAddress, wire::encoded(wire::Suspect{1, "b", "x"}));
     EXPECT_EQ(a.stateOf("b"), State::Suspect);
@@ -132,7 +132,7 @@ TEST(Probing, TcpFallbackCanBeDisabledPerNode) {
     TestCluster pair(2, config);
     pair.network.cutDatagrams(pair.a(), pair.b());
     EXPECT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<Died>(); }, 60s));
-    // b may ping a by stream, and does.
+    // b still uses the TCP fallback to probe a.
     EXPECT_TRUE(pair.b().hasEvent<UdpBlocked>());
     EXPECT_FALSE(pair.b().hasEvent<Died>());
 }

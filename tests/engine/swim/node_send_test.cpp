@@ -10,7 +10,8 @@ TEST(Gossip, BroadcastRespectsRetransmitLimit) {
     ASSERT_TRUE(group.converged);
     group.network.submit(group.a(), Broadcast{base::toBytes(std::string_view("news"))});
     group.network.run(10s);
-    // The Local timing allows two tellings among six, each to a random peer, who does not retell.
+    // With six nodes, the Local preset allows two transmissions to random peers, which do not
+    // relay.
     std::size_t receivers = 0;
     for (std::size_t i = 1; i < group.hosts.size(); ++i) {
         receivers += group.hosts[i]->hasEvent<MessageReceived>() ? 1 : 0;
@@ -43,7 +44,7 @@ TEST(Gossip, CountsNonEmptyRounds) {
     const auto before = pair.a().node->counters().gossipRounds;
     pair.network.submit(pair.a(), Broadcast{base::Bytes{1}});
     pair.network.run(10s);
-    // Local timing retells twice, and there is one peer.
+    // The Local preset transmits twice, and there is one peer.
     EXPECT_EQ(pair.a().node->counters().gossipRounds - before, 2u);
 }
 
@@ -53,7 +54,7 @@ TEST(Gossip, IsIdleWhileQueueIsEmpty) {
     ASSERT_EQ(pair.a().node->counters().queued, 0u);
     const auto before = pair.a().node->counters().packetsOut;
     pair.network.run(10s);
-    // Ten pings and ten acks, nothing else.
+    // Expect only about ten pings and ten acks.
     EXPECT_LE(pair.a().node->counters().packetsOut - before, 22u);
 }
 
@@ -101,7 +102,7 @@ TEST(Packets, RespectsUdpBufferSize) {
     }
     group.network.run(20s);
     EXPECT_GT(largest, 100u);
-    // The checksum's five bytes are never reserved.
+    // The five checksum bytes are not counted against the buffer size.
     EXPECT_LE(largest, 1405u);
 }
 

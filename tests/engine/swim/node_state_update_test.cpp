@@ -22,7 +22,7 @@ base::Bytes dead(std::string_view node, std::uint32_t incarnation, std::string_v
     return wire::encoded(wire::Dead{incarnation, node, from});
 }
 
-/// One node that only hears what the test injects.
+/// A node that does not probe or sync, and receives only what the test injects.
 struct PassiveNode {
     VirtualNetwork network;
     Host* host = nullptr;
@@ -117,7 +117,7 @@ TEST(StateUpdates, ReclaimsDeadNameAfterDelayAndLeftNameImmediately) {
     EXPECT_EQ(self.node->find("x")->identity->address().ip, kExternalAddress.ip);
 }
 
-/// Only 10/8 may enter.
+/// Creates a node that allows only 10.0.0.0/8.
 PassiveNode makeRestrictedNode() {
     Options options = Options::preset(Timing::Lan);
     options.allowed = *base::AllowList::parse(std::vector<std::string>{"10.0.0.0/8"});
@@ -134,7 +134,7 @@ TEST(AllowedAddresses, DropsAliveFromOrAboutDisallowedAddress) {
     EXPECT_EQ(self.all<Rejected>().size(), 2u);
     passive.receive(alive("x", 1));
     EXPECT_EQ(self.stateOf("x"), State::Alive);
-    // A move is judged like an entry, before it could be called a conflict.
+    // An address change is checked against the allow list before conflict detection.
     passive.receive(alive("x", 2, {}, outside.ip));
     EXPECT_FALSE(self.hasEvent<Conflict>());
 }
@@ -154,7 +154,7 @@ TEST(StateUpdates, CountsAppliedUpdates) {
     passive.receive(alive("x", 1)).receive(alive("x", 1)).receive(suspect("x", 1, "y"));
     passive.receive(suspect("x", 0, "z")).receive(dead("x", 1, "y")).receive(dead("x", 1, "y"));
     const Counters counters = self.node->counters();
-    EXPECT_EQ(counters.aliveApplied, 2u);  // our own at the start is one
+    EXPECT_EQ(counters.aliveApplied, 2u);  // Includes the local node's alive at startup.
     EXPECT_EQ(counters.suspectApplied, 1u);
     EXPECT_EQ(counters.deadApplied, 1u);
 }
@@ -279,12 +279,12 @@ TEST(StateUpdates, EnforcesTableByteLimit) {
     }
     EXPECT_LE(bytes, kMaxTableBytes);
     EXPECT_TRUE(self.hasEvent<Rejected>());
-    // A row that shrinks makes room again.
+    // Shrinking a row frees space for a new one.
     passive.receive(alive("n0", 2, "small")).receive(alive("late", 1, "small"));
     EXPECT_TRUE(self.node->find("late"));
 }
 
-/// Nobody can answer the last incarnation; whoever has forgotten the accusation takes us in again.
+/// The maximum incarnation cannot be refuted, but a peer accepts the node again after reaping it.
 TEST(StateUpdates, RecoversFromDeadAtMaxIncarnation) {
     TestCluster pair(3, HostConfig());
     const std::string target = pair.b().node->options().name;
@@ -307,7 +307,7 @@ TEST(StateUpdates, DropsBroadcastTooLargeForPacket) {
     EXPECT_EQ(pair.a().node->counters().queued, 1u);
     pair.network.run(1s);
     EXPECT_EQ(pair.a().node->counters().queued, 0u);
-    // Push/pull tells it, so the other learns it all the same.
+    // The peer still learns about the node through push/pull.
     EXPECT_TRUE(pair.runUntil([&] { return pair.b().node->find("x").has_value(); }, 60s));
 }
 

@@ -10,7 +10,7 @@
 namespace swimscope::swim {
 namespace {
 
-/// Whether the bytes are one readable answer, and its message.
+/// Decodes a stream response and records whether it is complete.
 struct DecodedResponse {
     wire::Security security;
     wire::StreamDecoder decoder{security, wire::StreamDecoder::Role::Dialer};
@@ -33,7 +33,7 @@ TEST(Streams, EmptyPushPullReturnsStateWithoutChanges) {
     EXPECT_EQ(state->nodes.size(), 2u);
     EXPECT_EQ(state->userState.size(), 3u);
     EXPECT_EQ(pair.a().node->members().size(), 2u);
-    // Only that it happened is told.
+    // The only new event is PushPullDone.
     EXPECT_EQ(pair.a().log.size(), events + 1);
     EXPECT_EQ(pair.a().all<PushPullDone>().back().nodes, 0u);
 }
@@ -132,7 +132,7 @@ TEST(Streams, LimitsInboundStreams) {
     EXPECT_EQ(actions.size(), 5u);
 }
 
-/// The beginning of a push/pull that announces a node and never sends it.
+/// Returns a push/pull whose only node entry is incomplete.
 base::Bytes truncatedPushPull() {
     wire::PushNodeState node;
     node.name = "x";
@@ -158,14 +158,14 @@ TEST(Streams, ClosesPushPullAboveLimit) {
     ASSERT_EQ(actions.size(), 1u);
     EXPECT_TRUE(std::holds_alternative<io::CloseStream>(actions[0]));
     EXPECT_EQ(a.node->counters().pushPullsRefused, 1u);
-    // Another kind of stream is served all the same, and one that ends makes room.
+    // Other stream types are still served, and a closed push/pull frees a slot.
     wire::Ping ping;
     ping.seqNo = 5;
     EXPECT_FALSE(network.exchange(a, kExternalAddress, wire::encoded(ping)).empty());
     a.node->streamFailed(network.now(), {1000}, {io::Failure::Reset, base::verbatim("reset")});
     begin(5002);
     EXPECT_EQ(a.node->counters().pushPullsRefused, 1u);
-    // Those that have fallen silent keep nobody out.
+    // A stalled push/pull is evicted for a new one.
     network.run(kPushPullStallTime);
     begin(5004);
     EXPECT_EQ(a.node->counters().pushPullsRefused, 1u);

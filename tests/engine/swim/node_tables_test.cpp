@@ -13,8 +13,8 @@ std::shared_ptr<SharedPools> makeTableExchangePools() {
     return pools;
 }
 
-/// A life with a join, gossip, a death, a restart and a leave; without compression, so that both
-/// forms of a push/pull take the same time on the virtual wire.
+/// Runs joins, gossip, a failure, an update and a leave. Compression is off so that both forms of
+/// push/pull have the same size.
 struct Scenario {
     VirtualNetwork network;
     std::vector<Host*> hosts;
@@ -38,7 +38,7 @@ struct Scenario {
         network.submit(*hosts[3], Leave{});
         network.run(40s);
     }
-    /// When each kind of event came at each host.
+    /// Returns the time and type of every event on every host.
     std::vector<std::pair<base::Instant, std::size_t>> eventTimeline() const {
         std::vector<std::pair<base::Instant, std::size_t>> all;
         for (const Host* host : hosts) {
@@ -87,7 +87,7 @@ TEST(NodeTables, MergeVetoRejectsTable) {
     TwoNodes two(namedConfig("a"), namedConfig("b"));
     two.b->delegate.mergeVeto = "not in this house";
     two.network.join(*two.a, *two.b);
-    // Later a, which took the answer, would reach b by gossip.
+    // Stop at the rejection, because a accepted the response and would later reach b by gossip.
     two.network.runUntil([&] { return two.b->hasEvent<Rejected>(); }, 30s);
     EXPECT_EQ(two.b->delegate.mergeCheckCount, 1);
     EXPECT_FALSE(two.b->node->find("a"));

@@ -34,7 +34,7 @@ TEST(Node, SendsNothingWithoutPeers) {
     network.run(10s);
     const auto next = a.node->deadline();
     ASSERT_TRUE(next);
-    // No gossip tick: there is nobody to tell.
+    // No gossip round is scheduled without peers.
     EXPECT_GT(*next, network.now());
     EXPECT_EQ(a.node->counters().packetsOut, 0u);
 }
@@ -148,7 +148,7 @@ TEST(Cluster, AllSurvivorsDetectMultipleFailures) {
         network.kill(*hosts[i]);
     }
     EXPECT_TRUE(network.runUntil([&] { return network.converged(7); }, 120s));
-    // Nobody who lives was declared dead.
+    // No live node was declared dead.
     for (int i = 3; i < 10; ++i) {
         for (const auto& death : hosts[i]->all<Died>()) {
             EXPECT_LT(death.member.name(), "n3");

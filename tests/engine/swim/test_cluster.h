@@ -12,7 +12,7 @@ using test::Host;
 using test::HostConfig;
 using test::VirtualNetwork;
 
-/// An address that no node of a test has.
+/// An address that no test node uses.
 inline const base::Endpoint kExternalAddress{base::IpAddress::v4(10, 9, 9, 9), 40000};
 
 inline HostConfig namedConfig(std::string name) {
@@ -21,7 +21,7 @@ inline HostConfig namedConfig(std::string name) {
     return config;
 }
 
-/// Nodes "a", "b", ... of which all but the first have joined the first.
+/// A cluster of nodes "a", "b" and so on, which all join through the first.
 struct TestCluster {
     VirtualNetwork network;
     std::vector<Host*> hosts;
@@ -44,7 +44,7 @@ struct TestCluster {
     Host& b() { return *hosts[1]; }
     Host& c() { return *hosts[2]; }
 
-    /// Runs until the command is answered; nothing if it never is.
+    /// Runs until the command has a final result. Returns nullopt on timeout.
     std::optional<CommandResult> await(const Host& host, CommandId id) {
         network.runUntil([&] { return host.result(id).has_value(); }, 120s);
         return host.result(id);

@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 const base::IpAddress kKnownAddress = base::IpAddress::v4(10, 0, 0, 1);
 const base::IpAddress kOtherAddress = base::IpAddress::v4(10, 0, 0, 2);
 
-/// A row about x and a claim about it, both adjustable.
+/// A table row for node x and an alive message about it, both adjustable.
 struct Case {
     Member row;
     AliveUpdate update;
@@ -165,7 +165,8 @@ TEST(Refuting, ExceedsCurrentAndSuspectedIncarnation) {
     EXPECT_EQ(refutingIncarnation(1, 2), 3u);
 }
 
-/// The script a live serf agent was taken through: after every step our table must be its table.
+/// Replays a script recorded against a real Serf agent and compares the member lists after every
+/// step.
 TEST(GoldenTransitions, MatchesRecordedSerfAgent) {
     const auto script = test::loadVectors("transitions_serf.json")["steps"];
     ASSERT_GE(script.size(), 50u);

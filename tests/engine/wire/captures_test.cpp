@@ -9,7 +9,7 @@
 #include "tests/support/packet_recorder.h"
 #include "tests/support/securities.h"
 
-/// What live agents really sent (tests/vectors/captures_*.json).
+/// Tests against traffic captured from real agents (tests/vectors/captures_*.json).
 namespace swimscope::wire {
 namespace {
 
@@ -17,7 +17,7 @@ using test::hexBytes;
 using test::Json;
 using Role = StreamDecoder::Role;
 
-/// The listed messages; one string may hold a compound, which is cut into its parts.
+/// Returns the listed messages, splitting any compound message into its parts.
 std::vector<base::Bytes> innerMessages(const Json& peeled) {
     std::vector<base::Bytes> out;
     const Json list = peeled.is_array() ? peeled : Json::array({peeled});
@@ -90,7 +90,7 @@ void expectCaptures(const Json& file, const std::vector<base::Bytes>& keys) {
     for (const Json& capture : file.at("captures")) {
         SCOPED_TRACE(capture.dump());
         if (!capture.contains("hex")) {
-            // Our own query before any layer was put around it.
+            // A query sent by the capture tool, recorded without any outer layers.
             for (const base::Bytes& message : innerMessages(capture.at("peeled_hex"))) {
                 EXPECT_TRUE(decodes(message));
             }

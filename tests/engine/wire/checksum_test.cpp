@@ -12,7 +12,7 @@ namespace {
 using test::hexBytes;
 using test::Json;
 
-/// As the standard has it, a bit at a time.
+/// Bitwise reference implementation of CRC-32.
 std::uint32_t slowCrc(base::BytesView bytes) {
     std::uint32_t crc = 0xffffffffu;
     for (const std::uint8_t byte : bytes) {

@@ -71,8 +71,8 @@ TEST(Cipher, AcceptsOnlyAesKeyLengths) {
     }
 }
 
-/// A block of version 0 whose last plain byte is `pad`: sealed unpadded and relabelled, since the
-/// version byte is not authenticated.
+/// Builds a version 0 block whose last plaintext byte is `pad`. Encrypts without padding and then
+/// changes the version byte, which is not authenticated.
 base::Bytes blockWithPad(Cipher& cipher, std::size_t length, std::uint8_t pad) {
     base::Bytes block;
     cipher.seal(1, Nonce{}, base::Bytes(length, pad), {}, block);

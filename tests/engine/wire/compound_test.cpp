@@ -38,7 +38,7 @@ TEST_P(CompoundVectors, SplitsAndEncodesVectors) {
         for (std::size_t i = 0; i < parts.size(); ++i) {
             EXPECT_TRUE(base::equal(parts[i], expected[i]));
         }
-        // Empty parts crash old peers, so they are the one thing that is read but never written.
+        // Empty parts crash old peers, so they are accepted but never written.
         if (vector.at("part_len").get<int>() > 0) {
             EXPECT_EQ(makeCompound(parts), bytes);
         }

@@ -17,7 +17,7 @@ base::BytesView bodyOf(const base::Bytes& message) {
     return base::BytesView(message).subspan(1);
 }
 
-/// Into one that holds something else already.
+/// Decodes into a prefilled struct, to verify that every field is overwritten.
 std::optional<Alive> decodeFast(base::BytesView body) {
     Alive alive{9, "another", kVsn, 9, kAddr, kAddr};
     return fastDecodeAlive(body, alive) ? std::optional(alive) : std::nullopt;
@@ -56,7 +56,7 @@ TEST(FastDecode, RejectsTruncatedInput) {
 
 TEST(FastDecode, LeavesOtherFormsToGeneralDecoder) {
     const base::Bytes canonical = encoded(Alive{1, "node", kAddr, 7946, {}, kVsn});
-    // A 16 bit map header; a port beyond 16 bits; a bin8 address.
+    // A 16-bit map header is valid msgpack but not canonical.
     base::Bytes wide(canonical.begin() + 2, canonical.end());
     wide.insert(wide.begin(), {0xde, 0, 6});
     EXPECT_FALSE(decodeFast(wide));

@@ -13,7 +13,7 @@ namespace {
 using test::Json;
 using test::testKey;
 
-/// Carries out the operations as keyring.json words them.
+/// Executes the operations described in keyring.json.
 class Script {
 public:
     base::Status run(const std::string& op) {

@@ -20,7 +20,7 @@ base::Bytes compressed(base::BytesView input) {
     return out;
 }
 
-/// The input of a vector: listed, or made by the generator it names.
+/// Returns a vector's input, which is either listed or produced by the named generator.
 base::Bytes inputOf(const Json& vector) {
     if (vector.contains("input_hex")) {
         return hexBytes(vector.at("input_hex"));
@@ -112,7 +112,8 @@ TEST(Lzw, DecompressionBombStopsAtLimit) {
 }
 
 TEST(Lzw, FullTableStopsGrowing) {
-    // Go decodes past a full table without a clear; 4095 stays the last entry.
+    // Go keeps decoding when the table is full and no clear code follows. Code 4095 remains the
+    // last entry.
     base::Bytes stream;
     std::uint64_t bits = 0;
     unsigned count = 0;

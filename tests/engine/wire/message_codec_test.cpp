@@ -49,7 +49,7 @@ base::Bytes encodedAs(const std::string& type, const MessageFields& fields) {
     return type == "userMsgHeader" ? encoded(fields.userMsgHeader()) : base::Bytes{};
 }
 
-/// Peers write an empty byte string as a0 or c0, as it happens; we always write c0.
+/// Peers encode an empty byte string as a0 or c0. This encoder always writes c0.
 bool hasEmptyMeta(const Json& fields) {
     return fields.contains("Meta") && fields.at("Meta") == "";
 }
@@ -59,7 +59,7 @@ bool hasLargeSignedNumber(const Json& fields) {
            fields.value("UserMsgLen", 0) > 127;
 }
 
-/// The listed bytes with the empty Meta as nil.
+/// Returns the vector's bytes with the empty Meta field replaced by nil.
 base::Bytes withNilMeta(const base::Bytes& bytes) {
     std::string hex = base::toHex(bytes);
     const std::string empty = "a44d657461a0";
@@ -76,7 +76,8 @@ TEST(MessageCodec, MatchesVectorsOfBothVersions) {
         for (const Json& vector : test::loadCases(generation + "/messages.json")) {
             const Json& fields = vector.at("fields");
             if (generation == "head" && hasLargeSignedNumber(fields)) {
-                continue;  // The newer library takes signed forms there; we keep to the older one.
+                // Newer memberlist uses signed forms here; the encoder follows the older one.
+                continue;
             }
             SCOPED_TRACE(generation + " " + vector.at("name").get<std::string>());
             const MessageFields values(fields);

@@ -10,7 +10,7 @@
 namespace swimscope::wire {
 namespace {
 
-/// The only message that never stands alone, decoded as if it did.
+/// Decodes a node state, which normally occurs only inside a push/pull, as a standalone message.
 base::Result<PushNodeState> decodeNodeState(base::BytesView body, Scratch& scratch) {
     return takePushNodeState(body, scratch);
 }
@@ -61,7 +61,7 @@ void expectFields(const std::string& type, base::BytesView body, const Json& fie
     }
 }
 
-/// Every decoder there is; true when it accepts.
+/// Returns all decoders as functions that return true on success.
 const std::vector<std::function<bool(base::BytesView, Scratch&)>>& allDecoders() {
     static const std::vector<std::function<bool(base::BytesView, Scratch&)>> kAll = {
         [](base::BytesView b, Scratch& s) { return static_cast<bool>(decodePing(b, s)); },
@@ -84,7 +84,7 @@ class MessageDecodeVectors : public testing::TestWithParam<std::string> {};
 TEST_P(MessageDecodeVectors, DecodesVectors) {
     for (const Json& vector : test::loadCases(GetParam() + "/messages.json")) {
         if (!vector.contains("hex")) {
-            continue;  // Too long to be listed; written and hashed by the encoder's test.
+            continue;  // Too long to list. The encoder test checks its hash.
         }
         SCOPED_TRACE(vector.at("name").get<std::string>());
         const base::Bytes bytes = hexBytes(vector.at("hex"));
@@ -107,7 +107,7 @@ TEST_P(MessageDecodeVectors, ToleranceMatchesNewerMemberlist) {
         const bool accepted = isPing       ? static_cast<bool>(decodePing(body, scratch))
                               : isIndirect ? static_cast<bool>(decodeIndirectPing(body, scratch))
                                            : static_cast<bool>(decodeAck(body, scratch));
-        // The older library refuses binary forms for strings and keys; nothing else differs.
+        // The only difference is that older memberlist rejects binary forms for strings and keys.
         const bool differs =
             !newer && name.find("bin8") != std::string::npos && name != "ack-bin8-payload";
         EXPECT_EQ(accepted, differs || vector.at("ok").get<bool>());
@@ -128,7 +128,7 @@ TEST_P(MessageDecodeVectors, RejectsTruncatedMessages) {
         SCOPED_TRACE(vector.at("name").get<std::string>());
         const base::Bytes bytes = hexBytes(vector.at("hex"));
         for (std::size_t length = 1; length < bytes.size(); ++length) {
-            // A copy of exactly this length, so that a read beyond it is seen by the sanitizer.
+            // Copy to an exact-size buffer so that the sanitizer detects overreads.
             const base::Bytes cut(bytes.begin() + 1, bytes.begin() + static_cast<long>(length));
             Scratch scratch;
             for (const auto& accepts : allDecoders()) {

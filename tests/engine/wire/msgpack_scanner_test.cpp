@@ -15,7 +15,7 @@ base::Bytes hex(const char* text) {
     return out;
 }
 
-/// One value of every encoding there is.
+/// One sample value for each msgpack encoding.
 const char* const kValues[] = {"00",
                                "7f",
                                "e0",

@@ -43,7 +43,7 @@ base::Bytes compound(const std::vector<base::Bytes>& parts) {
     return makeCompound(views);
 }
 
-/// Writes down how many messages were said to come, and how many came.
+/// Records the sequence of prefetch announcements and delivered messages.
 class PrefetchRecorder : public test::PacketRecorder {
 public:
     void prefetchMessages(std::span<const base::BytesView> parts) override {
@@ -274,7 +274,7 @@ TEST(PacketCodec, LimitsNestingDepth) {
               Faults{PacketFault::TooDeep});
 }
 
-/// Keeps the last reason why something was dropped.
+/// Records the reason of the last fault.
 struct ReasonRecorder : test::PacketRecorder {
     void fault(PacketFault, const base::LocalizedText& text, base::BytesView) override {
         lastReason = text.text();
@@ -323,7 +323,7 @@ TEST(PacketCodec, PartsShareDecompressionLimit) {
     ASSERT_LT(half.size(), 65536u);
     const auto seen = decodePacket(compound({half, half, {kUser, 'x'}}), Security{});
     EXPECT_EQ(seen.faults, Faults{PacketFault::BadCompress});
-    // With the cap used up the rest of the datagram is not looked at.
+    // Once the limit is reached, the rest of the packet is skipped.
     EXPECT_EQ(seen.messages.size(), 1u);
 }
 
@@ -335,7 +335,7 @@ TEST(PacketCodec, CorruptPartsCountAgainstLimit) {
     const base::Bytes damaged = encoded(Compress{0, stream});
     const auto seen = decodePacket(
         compound({damaged, damaged, damaged, damaged, damaged, damaged, {kUser, 'x'}}), Security{});
-    // Four nearly use the cap up, the fifth does; what follows costs nothing more.
+    // Four parts almost reach the limit and the fifth exceeds it, so the rest is skipped.
     EXPECT_EQ(seen.faults.size(), 5u);
     EXPECT_TRUE(seen.messages.empty());
 }

@@ -21,7 +21,7 @@ base::Bytes bigPushPull() {
     return encodePushPull(/*join=*/false, nodes, base::asBytes("some state"));
 }
 
-/// Whole nodes that can be read out of the first `length` bytes of a stream.
+/// Counts the complete nodes in the first `length` bytes of a stream.
 std::size_t nodesIn(const base::Bytes& stream, std::size_t length, const Security& security = {}) {
     StreamDecoder decoder(security, Role::Dialer, Nodes::Deferred);
     decoder.feed(base::BytesView(stream).first(length));

@@ -22,7 +22,7 @@ using test::testKey;
 using Progress = StreamDecoder::Progress;
 using Role = StreamDecoder::Role;
 
-/// A decoder that was fed everything and then the end of the input.
+/// Returns a decoder that has been fed all bytes and then the end of input.
 std::unique_ptr<StreamDecoder> decodedAs(Role role, const base::Bytes& bytes,
                                          const Security& security, std::size_t piece = 65536) {
     auto decoder = std::make_unique<StreamDecoder>(security, role);
@@ -37,7 +37,7 @@ bool isDone(StreamDecoder& decoder) {
     return decoder.endOfInput() == Progress::Done;
 }
 
-/// The fault of a stream that must not decode.
+/// Expects decoding to fail and returns the fault.
 StreamFault decodeFault(Role role, const base::Bytes& bytes, const Security& security = {}) {
     const auto decoder = decodedAs(role, bytes, security);
     EXPECT_FALSE(isDone(*decoder));
@@ -217,7 +217,7 @@ TEST(StreamCodec, OnlyAcceptorReadsLabel) {
     EXPECT_EQ(decodeFault(Role::Acceptor, hexBytes("f400"), lab), StreamFault::BadLabel);
     const base::Bytes answer = encodeStream(encoded(Ack{3, {}}), lab, true, {});
     EXPECT_TRUE(isDone(*decodedAs(Role::Dialer, answer, lab)));
-    // The label is in the authenticated data although it is not on the wire.
+    // The label is authenticated even though the response does not carry it.
     EXPECT_EQ(decodeFault(Role::Dialer, answer, other), StreamFault::Undecryptable);
     Security proxied = test::securityWith({testKey('A')}, "lab");
     proxied.skipInboundLabelCheck = true;
@@ -259,7 +259,7 @@ TEST(StreamCodec, LimitsStreamSize) {
     const Security security;
     StreamDecoder decoder(security, Role::Acceptor);
     const base::Bytes endless(8u << 20, 0xff);
-    // A map of four thousand million entries that never ends.
+    // A map that declares four billion entries and never ends.
     Progress progress = decoder.feed(hexBytes("00dfffffffff"));
     for (int i = 0; i < 7 && progress == Progress::NeedMore; ++i) {
         progress = decoder.feed(endless);

@@ -23,7 +23,7 @@ bool isBare(const Json& vector) {
            vector.at("label") == "";
 }
 
-/// The stream of the same content without any layer.
+/// Returns the vector with the same content but no label, compression or encryption.
 base::Bytes bareFormOf(const Json& vector, const Json& vectors) {
     for (const Json& other : vectors) {
         if (isBare(other) && other.at("kind") == vector.at("kind") &&
@@ -59,7 +59,7 @@ TEST_P(StreamEncodeVectors, LayersMatchVectors) {
     }
 }
 
-/// An empty Meta is nil in our form.
+/// Replaces each empty Meta field with nil, as the encoder writes it.
 base::Bytes streamWithNilMeta(const base::Bytes& bytes) {
     std::string hex = base::toHex(bytes);
     const std::string empty = "a44d657461a0";

@@ -74,7 +74,7 @@ private Q_SLOTS:
         QVERIFY(doctor.isBusy());
         doctor.cancel();
         QVERIFY(!doctor.isBusy());
-        // A whole examination afterwards shows that the first one is silent.
+        // Run a full second check, which gives the canceled one time to emit a signal.
         QCOMPARE(runCheck(makeSettings({closedAddress(1)})).size(), 1u);
         QVERIFY(finished.isEmpty());
     }

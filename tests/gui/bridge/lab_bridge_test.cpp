@@ -21,7 +21,7 @@ using swimscope::gui::SessionBridge;
 namespace sim = swimscope::sim;
 namespace swim = swimscope::swim;
 
-/// Far beyond what anything here takes; only a hang reaches it.
+/// Generous timeout that only a hang reaches.
 constexpr int kLabTimeoutMs = 60000;
 
 class LabBridgeTest : public QObject {
@@ -49,13 +49,14 @@ class LabBridgeTest : public QObject {
     QVariant entry(int row, int column, int role = Qt::DisplayRole) {
         return m_bridge->events().index(row, column).data(role);
     }
-    /// Pictures overtake reports: a refusal comes behind all that was told before it.
+    /// Waits for all pending events. Frames can overtake events, so this submits an invalid action,
+    /// whose error is queued behind them.
     void waitForEvents() {
         QSignalSpy refused(&lab(), &LabModel::requestFailed);
         lab().requestFault(sim::Kill{77});
         QTRY_COMPARE_WITH_TIMEOUT(refused.count(), 1, kLabTimeoutMs);
     }
-    /// Lines of this kind about this node; empty stands for any.
+    /// Counts the event log rows with `kind` and `node`. An empty argument matches any value.
     int countEvents(const QString& kind, const QString& node) {
         int count = 0;
         for (int row = 0; row < m_bridge->events().rowCount(); ++row) {
@@ -118,7 +119,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(views.columnCount(), 10, kLabTimeoutMs);
         QVERIFY(views.isFromLab());
         QVERIFY(views.groups().empty());
-        // However long it stands still, its answers are of the present.
+        // While the lab is paused, its clock stops, so the views do not age.
         const qint64 present = views.referenceTime(std::numeric_limits<qint64>::max());
         QVERIFY(present < std::numeric_limits<qint64>::max());
         QVERIFY(views.answeredAt(0) <= present);
@@ -158,7 +159,7 @@ private Q_SLOTS:
         lab().request(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 39});
         QTRY_VERIFY_WITH_TIMEOUT(isAt(40), kLabTimeoutMs);
         waitForEvents();
-        // The same run once more, and one line about the way back.
+        // The replay produces the same events, plus one for the seek.
         QCOMPARE(countEvents("dead", "n-0003"), 1);
         QCOMPARE(countEvents({}, {}), lines + 1);
         QCOMPARE(m_bridge->nodes().record("n-0002")->rtt.size(), samples);
@@ -205,7 +206,7 @@ private Q_SLOTS:
         lab().requestFault(
             sim::SendText{2, 5, swimscope::base::toBytes("hello"), /*reliable=*/true});
         lab().request(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 15});
-        // Each of the five that are left says so itself, though the lab stands still.
+        // Each of the five remaining nodes reports the death, even though the lab is paused.
         QTRY_COMPARE_WITH_TIMEOUT(countEvents("dead", "n-0004"), 5, kLabTimeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().record("n-0004")->state(), MemberState::Dead,
                                   kLabTimeoutMs);

@@ -10,7 +10,7 @@ using namespace swimscope::gui;
 using swimscope::gui::test::rows;
 namespace swim = swimscope::swim;
 
-/// Far beyond what anything here takes; only a hang reaches it.
+/// Generous timeout that only a hang reaches.
 constexpr int kTimeoutMs = 60000;
 
 class SessionBridgeTest : public QObject {
@@ -26,13 +26,13 @@ class SessionBridgeTest : public QObject {
         settings.demoNodes = nodes;
         return settings;
     }
-    /// Once our own node is one of them: it then knows the others too.
+    /// Returns the number of alive nodes, or 0 until the local node has joined.
     int aliveCount() {
         const bool joined = m_bridge->status().connectionState().kind ==
                             swimscope::events::ConnectionState::Kind::Joined;
         return joined ? m_bridge->nodes().countByState(MemberState::Alive) : 0;
     }
-    /// Some node of the demo that is not ourselves.
+    /// Returns the name of any node other than the local node.
     QString peer() {
         for (const QString& name : m_bridge->nodes().nodeNames()) {
             if (name != m_bridge->status().nodeName()) {
@@ -155,7 +155,7 @@ private Q_SLOTS:
         const QString other = peer();
         m_bridge->send({other, "last words", /*reliable=*/true, /*text=*/true});
         m_bridge->stop();
-        // What is asked while we leave is too late, and does no harm.
+        // Requests made while leaving are ignored.
         m_bridge->send({other, "too late", /*reliable=*/true, /*text=*/true});
         m_bridge->stop();
         QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kTimeoutMs);

@@ -13,14 +13,14 @@ namespace events = swimscope::events;
 namespace session = swimscope::session;
 namespace swim = swimscope::swim;
 
-/// What a session has to say, and what it was asked.
+/// The events that a ScriptedSession emits, and whether it received a leave command.
 struct Script {
     std::vector<events::EventRecord> records;
     std::vector<events::EventRecord> finalRecords;
     bool left = false;
 };
 
-/// Says what its script holds, and its last words when it is asked to leave.
+/// A fake session that emits the scripted events, and the final ones after a leave command.
 class ScriptedSession final : public session::Session {
 public:
     explicit ScriptedSession(Script& script) : m_script(script) {}
@@ -42,7 +42,7 @@ private:
     swim::CommandId m_lastId = 0;
 };
 
-/// More reports at once than the window can show in one turn of its event loop.
+/// Tests a burst of more events than the GUI can apply in one event loop iteration.
 class SessionFloodTest : public QObject {
     Q_OBJECT
 
@@ -86,7 +86,7 @@ private Q_SLOTS:
         QSignalSpy memberInserts(&m_bridge->nodes(), &QAbstractItemModel::rowsInserted);
         int turns = 0;
         connect(m_bridge.get(), &SessionBridge::updated, this, [&] {
-            // Whatever else the loop has to do comes before the next slice.
+            // A queued call must run before the next slice.
             QMetaObject::invokeMethod(
                 this, [&, slices = updated.count()] { turns += updated.count() == slices ? 1 : 0; },
                 Qt::QueuedConnection);
@@ -111,13 +111,13 @@ private Q_SLOTS:
                 m_bridge->stop();
             }
         };
-        // As a click or a signal that comes meanwhile.
+        // Simulates a click or signal that arrives during the flood.
         connect(m_bridge.get(), &SessionBridge::updated, this, stop, Qt::QueuedConnection);
         QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kTimeoutMs);
         QVERIFY(m_script.left);
         QVERIFY2(countAtStop < kMessages, qPrintable(QString::number(countAtStop)));
         QCOMPARE(destroyed.count(), 1);
-        // Whoever stays to read it gets all of it.
+        // All events are still delivered after the stop.
         QCOMPARE(messageCount(), kMessages);
         QCOMPARE(m_bridge->status().phase(), SessionStatus::Phase::Ended);
     }

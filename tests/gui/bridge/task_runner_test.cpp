@@ -18,15 +18,15 @@ using namespace swimscope::gui;
 
 namespace {
 
-/// Processor time of this thread, microseconds: a busy machine does not count.
+/// Returns this thread's CPU time in microseconds, which is unaffected by system load.
 std::clock_t threadCpuTime() {
     timespec time{};
     clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
     return static_cast<std::clock_t>(time.tv_sec * 1000000 + time.tv_nsec / 1000);
 }
 
-/// Tables of `observers` of `members`, whose records are shared as an engine shares them; every
-/// tenth observer holds every seventh member dead.
+/// Builds `observers` views of `members` nodes that share identities, as in the engine. Every tenth
+/// observer reports every seventh member dead.
 std::vector<swimscope::events::EventRecord> makeLargeCluster(int observers, int members) {
     auto status = std::make_shared<swimscope::diagnosis::ClusterStatus>();
     std::vector<swimscope::wire::IdentityRef> records;
@@ -92,7 +92,8 @@ private Q_SLOTS:
         QVERIFY(elsewhere);
     }
 
-    /// Prints how long the window was held up; what is asserted is that it came to all answers.
+    /// Prints how long the GUI thread was blocked, but asserts only that the model received all
+    /// views.
     void processesLargeClusterInBackground() {
         MemberViewsModel model;
         TaskRunner runner;

@@ -102,7 +102,7 @@ private Q_SLOTS:
         press(Qt::Key_Left);
         press(Qt::Key_Left);
         QCOMPARE(cards->mode(), AccessMode::ObserveTcp);
-        // Chosen by somebody else meanwhile.
+        // The selection is changed programmatically in the meantime.
         cards->setMode(AccessMode::Join);
         press(Qt::Key_Tab);
         QCOMPARE(focused(), QStringLiteral("after"));

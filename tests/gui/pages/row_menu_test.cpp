@@ -56,7 +56,8 @@ class RowMenuTest : public QObject {
         m_window->findings.apply(reports);
         m_window->events.apply(reports);
     }
-    /// Not selectRow(), which a key of another test turns into something else.
+    /// Selects a row without selectRow(), which is affected by modifier keys left over from other
+    /// tests.
     static void selectRow(QTableView& table, int row) {
         table.selectionModel()->setCurrentIndex(
             table.model()->index(row, 0),
@@ -72,7 +73,8 @@ class RowMenuTest : public QObject {
         }
         return nullptr;
     }
-    /// Does `act` with the menu that `open` brings, and closes it. False when there was none.
+    /// Calls `act` with the menu that `open` shows, then closes the menu. Returns false if no menu
+    /// appeared.
     static bool withMenu(const std::function<void()>& open,
                          const std::function<void(QMenu&)>& act) {
         bool opened = false;
@@ -198,7 +200,7 @@ private Q_SLOTS:
         QVERIFY(withMenu(rightClick(table),
                          [](QMenu& menu) { findAction(menu, "Show in Nodes")->trigger(); }));
         QCOMPARE(nodeRequests.at(0).at(0).toString(), QStringLiteral("a"));
-        // One that is about nobody says so.
+        // For an event without a node, the node actions are disabled and explain why.
         selectRow(table, 1);
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {
             for (const char* text : {"Show in Nodes", "Peek from here", "Copy address"}) {

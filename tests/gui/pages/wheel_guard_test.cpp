@@ -22,7 +22,7 @@ using namespace swimscope::gui::test;
 class WheelGuardTest : public QObject {
     Q_OBJECT
 
-    /// As a mouse does it over the middle of the widget: one notch down.
+    /// Simulates one downward wheel notch over the center of the widget.
     static void turnWheelOver(QWidget& widget) {
         const QPoint middle = widget.rect().center();
         QWidget* hit = widget.childAt(middle);
@@ -59,7 +59,7 @@ private Q_SLOTS:
             QCOMPARE(choice.currentIndex(), before);
             QVERIFY2(scroll.verticalScrollBar()->value() > 0, name);
             QCOMPARE(dialog.focusWidget(), focused);
-            // Chosen a moment ago, it still has the focus when the form is scrolled on.
+            // A combo box that was just used still has the focus when the user continues scrolling.
             choice.setFocus();
             turnWheelOver(choice);
             QCOMPARE(choice.currentIndex(), before);

@@ -4,7 +4,7 @@
 
 #include "tests/support/loopback_address.h"
 
-/// The addresses of tests/support/loopback_address.h as the window takes them.
+/// QString versions of the loopback test address helpers in tests/support.
 namespace swimscope::gui::test {
 
 inline QString ownHost(int number) {

@@ -12,7 +12,8 @@
 
 namespace swimscope::gui::test {
 
-/// 2026-01-02 03:04:05 UTC, so that no test depends on the present.
+/// Fixed start time (2026-01-02 03:04:05 UTC, in ms), so that tests do not depend on the current
+/// time.
 constexpr qint64 kStart = 1767323045000;
 
 inline swim::Member member(const std::string& name, swim::State state = swim::State::Alive,
@@ -25,7 +26,8 @@ inline swim::Member member(const std::string& name, swim::State state = swim::St
     return row;
 }
 
-/// Reports in order, told as a story: story.joined("web-1").after(500).suspected("web-1", "db-1").
+/// Fluent builder for a sequence of event records, for example
+/// builder.joined("web-1").after(500).suspected("web-1", "db-1").
 class EventBuilder {
 public:
     EventBuilder& after(qint64 milliseconds) {
@@ -128,10 +130,10 @@ public:
 
     base::Instant instant() const { return base::Instant(std::chrono::milliseconds(m_now)); }
     qint64 now() const { return kStart + m_now; }
-    /// What was concluded from the tables of member_view_builder.h so far.
+    /// Cluster status computed by the latest addPollRound() call.
     diagnosis::ClusterStatusRef lastStatus = std::make_shared<const diagnosis::ClusterStatus>();
 
-    /// The reports so far; the story goes on afterwards.
+    /// Returns and clears the records added so far. The builder's clock is not reset.
     std::vector<events::EventRecord> take() { return std::exchange(m_records, {}); }
 
 private:
@@ -140,7 +142,8 @@ private:
     events::ObserverId m_observer = 0;
 };
 
-/// The displayed cells of the given columns, one line per row: "web-1 alive".
+/// Returns one line per model row with the display text of the given columns, for example "web-1
+/// alive".
 inline QStringList rows(const QAbstractItemModel& model, const QVector<int>& columns) {
     QStringList lines;
     for (int row = 0; row < model.rowCount(); ++row) {

@@ -15,7 +15,7 @@ struct FakeKeyringStore {
     int calls = 0;
 };
 
-/// A keyring in memory that outlives the vault, as a real one does.
+/// In-memory keyring. Like a real keyring, its store outlives the KeyStore.
 class FakeKeyring final : public SecretService {
 public:
     explicit FakeKeyring(FakeKeyringStore& store) : m_store(store) {}

@@ -11,7 +11,7 @@
 
 namespace swimscope::gui::test {
 
-/// What `paint` leaves on a ground of one colour.
+/// Runs `paint` on an image filled with `background` and returns the image.
 inline QImage renderImage(const QSize& size, const QColor& background,
                           const std::function<void(QPainter&)>& paint) {
     QImage image(size, QImage::Format_ARGB32_Premultiplied);
@@ -21,7 +21,7 @@ inline QImage renderImage(const QSize& size, const QColor& background,
     return image;
 }
 
-/// Pixels that are not the ground.
+/// Counts the pixels that differ from `background`.
 inline int countPaintedPixels(const QImage& image, const QColor& background) {
     int count = 0;
     for (int y = 0; y < image.height(); ++y) {
@@ -32,7 +32,7 @@ inline int countPaintedPixels(const QImage& image, const QColor& background) {
     return count;
 }
 
-/// Pixels of exactly this colour.
+/// Counts the pixels of exactly the given color.
 inline int countPixels(const QImage& image, const QColor& color) {
     int count = 0;
     for (int y = 0; y < image.height(); ++y) {
@@ -47,7 +47,7 @@ inline QImage grabImage(QWidget& widget) {
     return widget.grab().toImage();
 }
 
-/// Relative luminance and contrast ratio as the Web Content Accessibility Guidelines 2 define them.
+/// Relative luminance and contrast ratio as defined by the Web Content Accessibility Guidelines 2.
 inline double luminance(const QColor& color) {
     const auto linear = [](double channel) {
         return channel <= 0.04045 ? channel / 12.92 : std::pow((channel + 0.055) / 1.055, 2.4);
@@ -62,8 +62,8 @@ inline double contrast(const QColor& a, const QColor& b) {
     return (std::max(first, second) + 0.05) / (std::min(first, second) + 0.05);
 }
 
-/// Widgets shown below `root` that Tab reaches and that lack a name for tests or a screen reader.
-/// What Qt makes for itself (names with "qt_", pop-ups) is Qt's own business.
+/// Lists the visible, tab-focusable widgets under `root` that lack an object name or an accessible
+/// name. Qt's internal widgets ("qt_" prefix) and popups are skipped.
 inline QStringList findUnnamedWidgets(const QWidget& root) {
     QStringList found;
     for (const QWidget* widget : root.findChildren<QWidget*>()) {

@@ -11,7 +11,7 @@ inline base::Instant labSecond(double seconds) {
         std::chrono::duration_cast<base::Duration>(std::chrono::duration<double>(seconds))};
 }
 
-/// A run of so many seconds with false deaths that come evenly.
+/// Builds one side of a comparison: a run of `seconds` with evenly spaced false deaths.
 inline sim::ComparisonSide labSide(int seconds, std::uint64_t falseDeaths) {
     auto curve = std::make_shared<sim::Curve>();
     for (int i = 0; i <= seconds; ++i) {
@@ -27,7 +27,7 @@ inline sim::ComparisonSide labSide(int seconds, std::uint64_t falseDeaths) {
     return {curve->back(), curve, {}};
 }
 
-/// No Lifeguard against the usual options, after 60 s.
+/// Builds a 60 s comparison of the default options with Lifeguard disabled.
 inline std::shared_ptr<sim::LabComparison> labComparison(std::uint64_t baseline,
                                                          std::uint64_t variant) {
     static std::uint64_t number = 0;

@@ -7,7 +7,8 @@
 
 namespace swimscope::gui::test {
 
-/// A text that the third of forty nodes told at 5 s, and that came to all within a second.
+/// Builds the dissemination of a message that node 3 of 40 broadcasts at 5 s and that reaches all
+/// nodes within a second.
 inline std::shared_ptr<sim::LabDissemination> labDissemination() {
     static std::uint64_t number = 0;
     auto dissemination = std::make_shared<sim::LabDissemination>();

@@ -7,8 +7,8 @@
 
 namespace swimscope::gui::test {
 
-/// A picture to change and to show: nodes "n-01" and so on, all running, everybody alive to the
-/// first, which is the viewpoint. Each is newer than the one before.
+/// Builds a mutable frame with running nodes "n-01", "n-02", ... The first node is the viewpoint
+/// and sees all nodes as alive. Each call returns a higher frame number.
 inline std::shared_ptr<sim::LabFrame> labFrame(int nodes) {
     static std::uint64_t number = 0;
     auto frame = std::make_shared<sim::LabFrame>();

@@ -9,7 +9,7 @@
 
 namespace swimscope::gui::test {
 
-/// Something that a node did, as an engine tells it.
+/// Builds a protocol decision by `observer` about `subject`, as the simulator reports it.
 inline sim::LabDecision labStep(int milliseconds, sim::HostId observer, sim::HostId subject,
                                 sim::Rule rule = sim::Rule::Suspicion) {
     sim::LabDecision step;

@@ -13,8 +13,9 @@ inline base::Instant lessonSecond(int second) {
     return base::Instant(std::chrono::seconds(second));
 }
 
-/// A lesson: a caption at 1 s, a question at 5 s whose second choice is right, as 10 s shows, a
-/// caption then, claims at 12 s (line 8) and 14 s (line 9), one about the end, and a task.
+/// Builds a lesson script with a caption at 1 s, a question at 5 s (the second choice is correct
+/// and is revealed at 10 s), a caption at 10 s, assertions at 12 s (line 8) and 14 s (line 9), a
+/// final assertion and a task.
 inline std::shared_ptr<const sim::Script> lessonScript() {
     auto script = std::make_shared<sim::Script>();
     script->title = {{"", "A crash"}, {"zh_CN", "一次崩溃"}};

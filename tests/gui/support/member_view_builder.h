@@ -12,7 +12,7 @@
 
 namespace swimscope::gui::test {
 
-/// A member's table, told row by row: Table("a").holds("b", poller::ReportedState::Dead, 4).
+/// Fluent builder for one node's member list, with one add() call per entry.
 class MemberViewBuilder {
 public:
     explicit MemberViewBuilder(std::string observer) {
@@ -27,7 +27,7 @@ public:
         m_view.rows.edit().push_back({std::move(record), incarnation, state});
         return *this;
     }
-    /// Rows are missing.
+    /// Marks the member list as incomplete for the given reason.
     MemberViewBuilder& truncate(const std::string& reason) {
         m_view.partial = true;
         m_view.reason = base::verbatim(reason);
@@ -46,7 +46,7 @@ private:
     poller::MemberView m_view;
 };
 
-/// What is concluded of one member by those who answer, at once.
+/// Computes one node's status from the member views, without any grace period.
 inline diagnosis::MemberStatus memberStatus(const diagnosis::ClusterStatus& before,
                                             const diagnosis::ViewMatrix& matrix, std::size_t row,
                                             base::Instant now) {
@@ -85,7 +85,8 @@ inline diagnosis::MemberStatus memberStatus(const diagnosis::ClusterStatus& befo
     return {identity, std::move(member)};
 }
 
-/// Observers that have lost each other both ways stand apart.
+/// Groups the observers, separating those that report each other as dead. Returns an empty list if
+/// there is only one group.
 inline std::vector<std::vector<std::string>> findPartitionGroups(
     const diagnosis::ViewMatrix& matrix) {
     const auto reportsDead = [&](const std::string& a, const std::string& b) {
@@ -103,7 +104,8 @@ inline std::vector<std::vector<std::string>> findPartitionGroups(
     return groups.size() > 1 ? groups : std::vector<std::vector<std::string>>();
 }
 
-/// Tables that all arrive at this moment of the story, and what an engine concludes from them.
+/// Adds a poll response for each view at the builder's current time, followed by the resulting
+/// status update.
 inline EventBuilder& addPollRound(EventBuilder& builder,
                                   const std::vector<MemberViewBuilder>& views) {
     auto status = std::make_shared<diagnosis::ClusterStatus>();
@@ -125,8 +127,8 @@ inline EventBuilder& addPollRound(EventBuilder& builder,
     return builder.add(events::StatusUpdated{status});
 }
 
-/// a, b and c hold each other alive and d and e dead, and the other way round: two islands; and all
-/// hold x for left.
+/// Returns the views of a cluster partitioned into {a, b, c} and {d, e}. Each group reports the
+/// other as dead, and all nodes report x as left.
 inline std::vector<MemberViewBuilder> partitionedCluster() {
     const std::vector<std::string> names{"a", "b", "c", "d", "e"};
     std::vector<MemberViewBuilder> views;

@@ -17,17 +17,17 @@
 
 namespace swimscope::gui::test {
 
-/// One line of text as a widget painted it, in the widget's own coordinates.
+/// A line of text painted by a widget, in widget coordinates.
 struct PaintedText {
     QString text;
-    /// Where its letters are, without the spaces at its end.
+    /// Bounding rectangle of the glyphs, excluding trailing spaces.
     QRectF bounds;
-    /// What the widget let itself paint on meanwhile: all of itself and more, or less.
+    /// The painter's clip rectangle at the time. It may be larger or smaller than the widget.
     QRectF clipRect;
 };
 
-/// Hears what is painted and keeps the texts. So nobody has to know how a button, a header or a
-/// chart lays out its words: what does not get to the screen is cut off.
+/// Paint engine that records the text drawn through it. Tests use it to detect clipped text without
+/// knowing how each widget lays out its labels.
 class TextCaptureEngine final : public QPaintEngine {
 public:
     TextCaptureEngine() : QPaintEngine(AllFeatures) {}
@@ -76,7 +76,8 @@ public:
     }
 
 private:
-    /// One line reaches us in pieces where its script or its font changes.
+    /// Appends a text fragment, merging it into the previous line if adjacent. Qt splits a line
+    /// wherever the script or font changes.
     void add(const PaintedText& piece) {
         if (!texts.isEmpty()) {
             PaintedText& last = texts.last();
@@ -84,7 +85,8 @@ private:
                                        piece.bounds.top() < last.bounds.bottom() &&
                                        last.bounds.top() < piece.bounds.bottom();
             if (continuesLine) {
-                // A change of the font tells the whole line once more.
+                // After a font change Qt reports the whole line's text again, so avoid appending it
+                // twice.
                 last.text += last.text.endsWith(piece.text) ? QString() : piece.text;
                 last.bounds |= piece.bounds;
                 last.clipRect |= piece.clipRect;
@@ -95,7 +97,8 @@ private:
     }
 };
 
-/// As large as the widget, and with its fonts.
+/// Paint device for TextCaptureEngine with the same size and DPI as the widget, so that font
+/// metrics match.
 class TextCaptureDevice final : public QPaintDevice {
 public:
     explicit TextCaptureDevice(const QWidget& widget)
@@ -139,7 +142,7 @@ private:
     std::unique_ptr<TextCaptureEngine> m_engine;
 };
 
-/// What the widget itself paints, without its children.
+/// Returns the text that the widget paints, excluding its children.
 inline QList<PaintedText> paintedTexts(QWidget& widget) {
     TextCaptureDevice device(widget);
     widget.render(&device, {}, {}, {});

@@ -8,7 +8,8 @@
 
 namespace swimscope::gui::test {
 
-/// A cluster's status as a story: StatusBuilder().dead("db-3", at).headline(...).build().
+/// Fluent builder for a cluster status, for example StatusBuilder().dead("db-3",
+/// at).headline(...).build().
 class StatusBuilder {
 public:
     explicit StatusBuilder(std::size_t alive = 3) { m_status.counts.alive = alive; }
@@ -18,12 +19,12 @@ public:
         m_status.findings.push_back(makeFinding(cause, subject, severity, since));
         return *this;
     }
-    /// One member dead, and the finding that says so.
+    /// Counts one node as dead and adds the matching finding.
     StatusBuilder& dead(const std::string& name, base::Instant since = {}) {
         ++m_status.counts.dead;
         return finding(diagnosis::CauseCode::Dead, name, diagnosis::Severity::Warning, since);
     }
-    /// As dead(), and nobody knows where it was.
+    /// Like dead(), but also adds a node entry that has no known address.
     StatusBuilder& deadWithoutAddress(const std::string& name, base::Instant since = {}) {
         diagnosis::NodeEvaluation member;
         member.nodeVerdict.verdict = diagnosis::Verdict::Dead;
@@ -32,7 +33,8 @@ public:
         m_status.matrix.addMember(name);
         return dead(name, since);
     }
-    /// Members that are dead and listed nowhere any more, and the finding that names them all.
+    /// Adds dead nodes that were reaped from every member list, and one finding that names them
+    /// all.
     StatusBuilder& reaped(const std::vector<std::string>& names, base::Instant since = {}) {
         for (const std::string& name : names) {
             diagnosis::NodeEvaluation member;
@@ -57,7 +59,7 @@ public:
         m_status.findings.back().culpritCount = m_status.members.size();
         return *this;
     }
-    /// It answers again, and links of it that failed until then say nothing of now.
+    /// Adds a node that is alive again. Its link failures before `linksFrom` are considered stale.
     StatusBuilder& recovered(const std::string& name, base::Instant linksFrom) {
         diagnosis::NodeEvaluation member;
         member.nodeVerdict.verdict = diagnosis::Verdict::Alive;

@@ -7,9 +7,9 @@
 
 namespace swimscope::gui::test {
 
-/// The window's texts as they are translated, or 40 % longer, as German or Finnish would have them.
-/// Ellipses of their own become dots, so that an ellipsis on the screen means that something was
-/// shortened.
+/// Translator for layout tests. Returns the real translations, optionally made 40% longer to mimic
+/// German or Finnish. Literal ellipses become three dots, so an ellipsis on screen always indicates
+/// elided text.
 class TestLanguage final : public QTranslator {
 public:
     enum Length { AsTranslated, Longer };
@@ -22,7 +22,7 @@ public:
     bool isEmpty() const override { return false; }
     QString translate(const char* context, const char* sourceText, const char* disambiguation,
                       int n) const override {
-        // Not texts: names of keys, which are read back, and the direction of writing.
+        // Skip Qt's key names, which are parsed again, and its layout direction marker.
         for (const char* code : {"QShortcut", "QGuiApplication"}) {
             if (qstrcmp(context, code) == 0) {
                 return {};
@@ -37,7 +37,8 @@ public:
     }
 
 private:
-    /// Repeats letters, with an accent on vowels; what the program fills in or reads stays.
+    /// Lengthens the text by repeating letters, and accents its vowels. Placeholders, mnemonics and
+    /// markup are preserved.
     static QString lengthen(const QString& text) {
         static const QRegularExpression placeholders(
             QStringLiteral("%L?\\d+|%n|\\{\\d\\}|&\\w|<[^>]*>|&\\w+;"));

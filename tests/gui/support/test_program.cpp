@@ -34,7 +34,8 @@ bool registerTest(const std::string& file, TestFactory make) {
 
 }  // namespace swimscope::gui::test
 
-/// PROGRAM NAME [options of QtTest]: runs one class, so that it has no neighbour's windows.
+/// Usage: PROGRAM NAME [QtTest options]. Runs a single test class per process, so that windows from
+/// other tests cannot interfere.
 int main(int argc, char** argv) {
     using namespace swimscope::gui::test;
     QApplication application(argc, argv);

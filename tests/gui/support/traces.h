@@ -11,8 +11,9 @@ inline base::Instant instantFromSeconds(double seconds) {
         std::chrono::duration_cast<base::Duration>(std::chrono::duration<double>(seconds))};
 }
 
-/// Six nodes in four seconds: the third is cut off, so that the second does not reach it, asks the
-/// fourth for help, and suspects it; the first hears of it, and then the subject answers.
+/// Builds a four-second trace of six nodes. Node 3 is isolated, so node 2 fails to ping it, tries
+/// an indirect probe through node 4 and suspects it. The suspicion reaches node 1, and node 3 then
+/// refutes it.
 inline std::shared_ptr<sim::MessageTrace> suspicionAndRefutation() {
     using swim::State;
     auto trace = std::make_shared<sim::MessageTrace>();

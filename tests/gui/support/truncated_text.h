@@ -19,10 +19,10 @@
 
 namespace swimscope::gui::test {
 
-/// Where a font may paint over the edge of its own box.
+/// Number of pixels by which a glyph may extend past its clip rectangle.
 constexpr double kOverflowTolerance = 1.5;
 
-/// "mainWindow/labPage/labHead/labTab0": who a widget is among all others.
+/// Returns the widget's path in the object tree, such as "mainWindow/labPage/labHead/labTab0".
 inline QString widgetPath(const QWidget& widget) {
     QStringList names;
     for (const QWidget* at = &widget; at != nullptr; at = at->parentWidget()) {
@@ -32,7 +32,8 @@ inline QString widgetPath(const QWidget& widget) {
     return names.join(QLatin1Char('/'));
 }
 
-/// The scroll area whose content `widget` paints or is; a header goes with its table.
+/// Returns the scroll area whose viewport is `widget`, or null. For a header view, returns its
+/// table.
 inline const QAbstractScrollArea* findScrollArea(const QWidget& widget) {
     const auto* area = qobject_cast<const QAbstractScrollArea*>(widget.parentWidget());
     if (area == nullptr || area->viewport() != &widget) {
@@ -45,7 +46,7 @@ inline const QAbstractScrollArea* findScrollArea(const QWidget& widget) {
     return area;
 }
 
-/// Whether all of `ink` is in `room`, or comes to be when somebody scrolls `widget`.
+/// Returns true if `bounds` lies inside `clipRect`, or would after scrolling `widget`.
 inline bool isWithin(const QRectF& clipRect, const QRectF& bounds, const QWidget& widget) {
     const auto fits = [](double from, double to, double min, double max, const QScrollBar* bar) {
         const bool scrolls = bar != nullptr && bar->maximum() > bar->minimum();
@@ -59,7 +60,7 @@ inline bool isWithin(const QRectF& clipRect, const QRectF& bounds, const QWidget
                 area != nullptr ? area->verticalScrollBar() : nullptr);
 }
 
-/// Whether one sees the whole line, or comes to see it by scrolling.
+/// Returns true if the entire line is visible or can be scrolled into view.
 inline bool isFullyVisible(const QWidget& widget, const PaintedText& line) {
     if (!isWithin(line.clipRect, line.bounds, widget)) {
         return false;
@@ -77,7 +78,7 @@ inline bool isFullyVisible(const QWidget& widget, const PaintedText& line) {
     return true;
 }
 
-/// What comes up when the pointer rests there; empty when nothing does.
+/// Returns the tooltip at the given position as plain text, or an empty string if there is none.
 inline QString tooltipAt(QWidget& widget, const QPoint& at) {
     for (QWidget* window : QApplication::topLevelWidgets()) {
         if (window->inherits("QTipLabel")) {
@@ -95,8 +96,8 @@ inline QString tooltipAt(QWidget& widget, const QPoint& at) {
     return QTextDocumentFragment::fromHtml(QToolTip::text()).toPlainText();
 }
 
-/// Whether `whole` is what was shortened to `text`; a "+2" at the end counts what there is no room
-/// for.
+/// Returns true if `text` is an elided form of `whole`. A trailing overflow count such as "+2" is
+/// ignored.
 inline bool matchesElided(QString whole, QString text) {
     static const QRegularExpression whitespace(QStringLiteral("\\s+"));
     static const QRegularExpression rest(QStringLiteral("\\+\\d+$"));
@@ -113,11 +114,12 @@ inline bool matchesElided(QString whole, QString text) {
     return !whole.isEmpty();
 }
 
-/// Whether a tooltip makes up for what was shortened: for names of any length, not for what has
-/// ordinary ones. Those also fit without scrolling sideways.
+/// Whether elided text is acceptable if a tooltip shows it in full. Use Allowed for arbitrarily
+/// long names. With NotAllowed, tables must also fit without horizontal scrolling.
 enum class Tooltips { Allowed, NotAllowed };
 
-/// In a table the columns for sentences and lists take what room the others leave.
+/// Returns true if the line is in a free-text or list column, which only gets the width left over
+/// by the table's other columns.
 inline bool isInStretchColumn(const QWidget& widget, const PaintedText& line) {
     static const QHash<QString, QList<int>> columns{
         {"eventTable", {EventLogModel::Detail}},
@@ -131,12 +133,12 @@ inline bool isInStretchColumn(const QWidget& widget, const PaintedText& line) {
         .contains(table->columnAt(static_cast<int>(line.bounds.center().x())));
 }
 
-/// What one cannot read below `root`, one line each: painted over an edge or shortened with an
-/// ellipsis, and no tooltip has all of it, or in a column that one has to scroll to. Texts that end
-/// with an ellipsis of their own must not be shown meanwhile. What a person types into a field
-/// scrolls by itself.
+/// Returns one description per unreadable text under `root`: text that is clipped or elided without
+/// a tooltip showing it in full, or that is in a column reachable only by scrolling. The widgets
+/// must not show strings that end in a literal ellipsis. Non-empty line edits are skipped because
+/// they scroll.
 inline QStringList findTruncatedText(QWidget& root, Tooltips tooltips = Tooltips::Allowed) {
-    // A tooltip is a child of what it was shown for, and goes meanwhile.
+    // QPointer is needed because tooltips are child widgets and are deleted during the loop.
     QList<QPointer<QWidget>> widgets{&root};
     for (QWidget* widget : root.findChildren<QWidget*>()) {
         widgets << widget;
@@ -163,7 +165,8 @@ inline QStringList findTruncatedText(QWidget& root, Tooltips tooltips = Tooltips
                 continue;
             }
             const QString tip = tooltipAt(*widget, visible.center().toPoint());
-            // Shortened before its end it is a name, and no other may look like it.
+            // Text elided in the middle is a name. Two different names must not elide to the same
+            // string.
             const bool isName = line.text.indexOf(QChar(0x2026)) < line.text.size() - 1 &&
                                 tip.endsWith(line.text.section(QChar(0x2026), -1));
             const bool isUnique = !isName || names.value(line.text, tip) == tip;

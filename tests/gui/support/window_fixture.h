@@ -15,10 +15,10 @@
 
 namespace swimscope::gui::test {
 
-/// Far beyond what anything here takes; only a hang reaches it.
+/// Timeout for waits in GUI tests. It is long enough that only a hang reaches it.
 constexpr int kTimeoutMs = 60000;
 
-/// A whole window with settings in a directory of its own.
+/// Fixture that creates a complete main window with its settings in a temporary directory.
 class WindowFixture {
 public:
     WindowFixture() {
@@ -41,7 +41,7 @@ public:
         window->show();
     }
 
-    /// Ends the session and the window; the next open() is a new start of the program.
+    /// Destroys the session and the window. The next open() simulates an application restart.
     void close() {
         window.reset();
         bridge.reset();
@@ -58,7 +58,7 @@ public:
         return window->startSession(settings);
     }
 
-    /// Nobody while our own node joins and does not know them yet.
+    /// Returns the number of alive nodes, or 0 while the local node is still joining.
     int aliveCount() const {
         using Kind = events::ConnectionState::Kind;
         const Kind kind = bridge->status().connectionState().kind;
@@ -81,7 +81,7 @@ public:
     QAction& action(const char* name) const { return find<QAction>(name); }
 
     Translator translator;
-    /// Outlives the program, as the desktop's does.
+    /// Persists across close() and open(), like the desktop keyring.
     FakeKeyringStore keyring;
     std::unique_ptr<SessionBridge> bridge;
     std::unique_ptr<KeyStore> vault;

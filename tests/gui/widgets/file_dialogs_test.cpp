@@ -16,14 +16,14 @@ class FileDialogsTest : public QObject {
     QTemporaryDir m_directory;
     QWidget m_window;
 
-    /// Asks for a file to write; `answer` is given the dialog, and has to end it.
+    /// Opens the save dialog and passes it to `answer`, which must close it.
     QString runSaveDialog(const std::function<void(QFileDialog&)>& answer) {
         QTimer::singleShot(0, this, [answer] {
             answer(*qobject_cast<QFileDialog*>(QApplication::activeModalWidget()));
         });
         return chooseFileToSave(m_window, "Export", "rows.csv", {"Tables (*.csv)"});
     }
-    /// Where the dialog opens.
+    /// Returns the folder in which the dialog opens.
     QString folder() {
         QString found;
         runSaveDialog([&found](QFileDialog& dialog) {
@@ -32,7 +32,7 @@ class FileDialogsTest : public QObject {
         });
         return found;
     }
-    /// Exports once into `folder`.
+    /// Accepts the save dialog once in `folder`.
     QString saveIn(const QString& folder) {
         return runSaveDialog([&folder](QFileDialog& dialog) {
             dialog.setDirectory(folder);
@@ -58,12 +58,12 @@ private Q_SLOTS:
         QCOMPARE(folder(), m_directory.path());
     }
 
-    /// What the system shows of itself there can be read without an end, and the dialog looks into
-    /// every file.
+    /// Files in pseudo file systems can be endless, and the dialog reads every file in the folder.
     void ignoresPseudoFileSystemFolder() {
         const QString before = folder();
         for (const char* path : {"/proc", "/proc/self", "/sys"}) {
-            // As an earlier window kept it: the dialog must not even be led there.
+            // Write the setting directly, as a previous run would have, so that the dialog never
+            // visits the folder.
             QSettings().setValue("files/folder", QString(path));
             QCOMPARE(folder(), before);
         }

@@ -1,4 +1,4 @@
-// serf_member NAME IP:PORT SEED: a program on the library that agents of Serf let in.
+// Usage: serf_member NAME IP:PORT SEED. A library node that Serf agents accept as a member.
 #include <csignal>
 #include <iostream>
 

@@ -3,41 +3,42 @@
 #include "engine/diagnosis/rules/rule_context.h"
 #include "engine/diagnosis/rules/solver.h"
 
-/// The catalogue's rooms. Each looks for its causes, proposes those that nothing excludes, and says
-/// in one sentence who is to blame, what it rests on and what to do. What a cause explains stands
-/// in likelihood.cpp.
+/// Diagnosis rules. Each function proposes the causes that the evidence does not rule out, with
+/// culprit, evidence and advice. likelihood.cpp defines which symptoms each cause explains.
 namespace swimscope::diagnosis {
 
-/// We ourselves: our own firewall, our own network.
+/// Proposes causes on this host, such as its firewall or network.
 void proposeLocalCauses(const RuleContext& context, Hypotheses& out);
-/// No datagram passes between us and any member; then none of them is to blame.
+/// Returns true if UDP is blocked between this host and all nodes, so no single node is at fault.
 bool isLocalUdpBlocked(const RuleContext& context);
-/// Groups, or one member, that the network keeps apart.
+/// Proposes network partitions and isolated nodes.
 void proposePartitions(const RuleContext& context, Hypotheses& out);
-/// One side of a split holds it dead, and it was not asked itself yet: it may live on the other.
+/// Returns true if one side of a partition reports `member` dead and the member has not been polled
+/// yet. It may be alive on the other side.
 bool mayBeAcrossPartition(const RuleContext& context, std::size_t member);
-/// Members that are dead.
+/// Proposes a finding for each dead node.
 void proposeDead(const RuleContext& context, Hypotheses& out);
-/// Members that live and do not answer in every way: hung, without file handles, stuck, or with
-/// one of the two transports blocked.
+/// Proposes causes for running nodes that respond only in part: a hung process, file descriptor
+/// exhaustion, stalled gossip, or blocked TCP or UDP.
 void proposeUnresponsive(const RuleContext& context, Hypotheses& out);
-/// One member that doubts many who live.
+/// Proposes nodes that suspect many live peers.
 void proposeFalseSuspicions(const RuleContext& context, Hypotheses& out);
-/// Members that doubt each other in turn while all of them live: no single one of them is to blame.
-/// False when it is not so.
+/// Proposes broken links when live nodes keep suspecting each other and no single node is at fault.
+/// Returns false if that is not the case.
 bool proposeMutualSuspicions(const RuleContext& context, Hypotheses& out);
-/// Members that some hold alive and that are gone, and members that live and are dead for some.
+/// Proposes stale entries: departed nodes that some peers list as alive, and live nodes that some
+/// peers list as dead.
 void proposeStaleMembers(const RuleContext& context, Hypotheses& out);
 
-/// Processes that end and start, and members that are doubted again and again.
+/// Proposes restarts, crash loops and flapping nodes.
 void proposeRestarts(const RuleContext& context, Hypotheses& out);
-/// Names, addresses and IDs that are not one member's alone.
+/// Proposes conflicts over names, addresses and node IDs.
 void proposeIdentityConflicts(const RuleContext& context, Hypotheses& out);
 
-/// Every room, in the order of the catalogue.
+/// Runs all rules.
 void proposeAll(const RuleContext& context, Hypotheses& out);
 
-/// What nothing explains, said plainly as what it is.
+/// Converts the symptoms that no cause explains into generic findings.
 std::vector<Finding> reportUnexplained(const ClusterSnapshot& snapshot,
                                        std::vector<Symptom> symptoms);
 

@@ -9,10 +9,10 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// News of a leave needs no longer to be told.
+/// Maximum time for a leave message to spread through the cluster.
 constexpr base::Duration kLeavePropagationTime = std::chrono::seconds(8);
 
-/// This computer refuses to send to it: that it does not answer says nothing.
+/// Returns true if this host blocks traffic to the node, so the missing response proves nothing.
 bool isBlockedLocally(const Reachability* reach) {
     return reach && reach->isFailing() && reach->failureKind == poller::FetchError::Forbidden;
 }
@@ -21,7 +21,8 @@ bool isRefusing(const Reachability* reach) {
     return reach && reach->isRefusing();
 }
 
-/// Its host goes on accepting connections for it: the process is there, and hangs.
+/// Returns true if the node's host still accepts connections, which means that the process exists
+/// but hangs.
 bool isHung(const Reachability* reach) {
     return reach && reach->isFailing() && reach->failureKind == poller::FetchError::Unresponsive;
 }
@@ -43,7 +44,8 @@ Phrase describeDeadNode(const MemberStatus& status, const Reachability* reach, c
     return phrase("{0} is dead for all who could tell", status.name());
 }
 
-/// Of whom only a name is left, and of a guest, the others tell what their agents are.
+/// Returns the product that the node runs. Falls back to a peer's product if the node is a
+/// Swimscope node or only its name is known.
 std::string detectProduct(const ClusterSnapshot& snapshot, const MemberStatus& status) {
     std::string product = status.isSwimscope() ? std::string() : status.role()->product;
     for (std::size_t member = 0; member < snapshot.memberCount() && product.empty(); ++member) {
@@ -53,7 +55,7 @@ std::string detectProduct(const ClusterSnapshot& snapshot, const MemberStatus& s
     return product;
 }
 
-/// Only whoever is proven to be gone may be removed.
+/// Adds the advice. Removal is advised only if the node is proven to be gone.
 void addAdvice(const ClusterSnapshot& snapshot, const MemberStatus& status,
                const Reachability* reach, const Tally& tally, FindingBuilder& finding) {
     const bool isProvenDead = isRefusing(reach) && tally.liveCount() == 0;
@@ -83,7 +85,7 @@ void addAdvice(const ClusterSnapshot& snapshot, const MemberStatus& status,
     }
 }
 
-/// The others miss it, and nobody here does.
+/// Adds an info finding for an earlier local node that the cluster reports as failed.
 void noteStaleSelfEntry(const ClusterSnapshot& snapshot, const MemberStatus& status,
                         const StaleSelfEntries::Entry& entry, Hypotheses& out) {
     const SavedMember& node = entry.leave.node;
@@ -127,13 +129,14 @@ void proposeDead(const RuleContext& context, Hypotheses& out) {
         }
         const Reachability* reach = snapshot.reachability().find(status.name());
         const Tally tally = snapshot.matrix().tally(member);
-        // Whom others hold alive may refuse us alone.
+        // A refused connection does not prove death while any peer reports the node alive.
         const bool dead = status.verdict() == Verdict::Dead ||
                           (status.verdict() != Verdict::Left && isRefusing(reach) && !firewalled &&
                            tally.liveCount() == 0 &&
                            (snapshot.isOneShot() ||
                             snapshot.now() > *reach->failedSince + kLeavePropagationTime));
-        // Its peers may reach their own hosts at that address too, and mark a running node as dead.
+        // With an address that several hosts share, peers may also reach their own host and mark a
+        // running node as dead.
         const bool ambiguous = reach && reach->isFailing() && reach->refusedByThisHost;
         if (!dead || ambiguous || status.isSwimscope() || isHung(reach) ||
             mayBeAcrossPartition(context, member) ||

@@ -10,13 +10,13 @@ namespace swimscope::diagnosis {
 namespace {
 
 constexpr std::size_t kManyTargets = 3;
-/// Who fails to reach so many is the cause, and no link between two.
+/// A node with this many bad links is itself the cause, rather than any one link.
 constexpr std::ptrdiff_t kManyBadLinks = 2;
-/// So many are told although their doubts are over.
+/// A node with this many false suspicions is reported even after they have been refuted.
 constexpr std::size_t kRepeatThreshold = 2;
 
-/// One of them flaps: it comes back to the others far more often than all the rest, and what it
-/// doubts while it is away others repeat.
+/// Returns true if the suspecter or one of its targets recovers more often than all the rest. Such
+/// a node is flapping, and peers repeat the suspicions that it raises while unreachable.
 bool involvesFlappingNode(const ClusterSnapshot& snapshot, const FalseSuspecter& suspecter) {
     std::vector<std::int64_t> recoveries;
     const auto add = [&](const std::string& name) {
@@ -29,7 +29,7 @@ bool involvesFlappingNode(const ClusterSnapshot& snapshot, const FalseSuspecter&
     return recoveries[0] > 1 && recoveries[0] > recoveries[1];
 }
 
-/// A victim and one other do not reach each other: whoever passes on that doubt is right.
+/// Returns true if a target has a broken link, so relaying the suspicion was correct.
 bool isExplainedByLink(const RuleContext& context, const FalseSuspecter& suspecter) {
     const auto pairs = [&](const auto& matches) {
         return std::count_if(context.badLinks.begin(), context.badLinks.end(),
@@ -47,7 +47,8 @@ bool isExplainedByLink(const RuleContext& context, const FalseSuspecter& suspect
 bool proposeMutualSuspicions(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const std::vector<std::string>& targets = context.suspicions.mutuallySuspected();
-    // Links that were measured tell more, and whoever loses our pings too is the one.
+    // Measured links are better evidence, and a node that also loses local pings is the likelier
+    // cause.
     const auto& reachability = snapshot.reachability().all();
     if (targets.empty() || !context.badLinks.empty() || snapshot.hasAnyPacketLoss() ||
         std::any_of(reachability.begin(), reachability.end(),
@@ -60,11 +61,11 @@ bool proposeMutualSuspicions(const RuleContext& context, Hypotheses& out) {
                      "all of them answer us"))
         .evidence(phrase("doubted of late: {0}", formatList(targets, 12)))
         .advice(phrase("Measure the links: that shows who does not reach whom. Remove nobody."));
-    // The trouble is between them, so that what is said of one alone is told by this.
+    // Mark all targets as culprits, so this finding also covers the symptoms of each one.
     for (const std::string& target : targets) {
         finding.culprit(target);
     }
-    // Whoever answers us and is doubted next is so for the same reason.
+    // The same cause explains any other responding node that becomes suspected.
     std::vector<std::string> live;
     for (const std::size_t member : snapshot.notable()) {
         if (snapshot.isResponding(member)) {
@@ -83,15 +84,15 @@ void proposeFalseSuspicions(const RuleContext& context, Hypotheses& out) {
         if (row && context.snapshot.status(*row).isSwimscope()) {
             continue;
         }
-        // A doubt that has just begun may be right, or be refuted; and everybody is wrong once.
+        // A new suspicion may still prove correct or be refuted, and a single false one is normal.
         const bool once = suspecter.openCount == 0 && suspecter.proven.size() < kRepeatThreshold;
         if (once || (suspecter.proven.empty() && suspecter.targets.size() < kManyTargets)) {
             continue;
         }
         const std::vector<std::string> targets(suspecter.targets.begin(), suspecter.targets.end());
-        // Everybody is wrong once; who is wrong about many is the cause.
+        // A single false suspicion is normal. A node that raises many is the cause.
         const bool flaps = involvesFlappingNode(context.snapshot, suspecter);
-        // Whose datagrams are lost doubts others because of that.
+        // A node with packet loss suspects its peers because of that loss.
         const Reachability* reach = context.snapshot.reachability().find(name);
         const bool hasLoss = reach && reach->hasPacketLoss();
         const bool link = isExplainedByLink(context, suspecter);

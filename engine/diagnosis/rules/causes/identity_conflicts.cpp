@@ -19,17 +19,19 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr base::Duration kNamesWindow = 10min;
-/// Two processes with one name are told so long after both answered.
+/// A duplicate name is reported for this long after both processes responded.
 constexpr base::Duration kDuplicateNameWindow = 30s;
-/// So many names that are gone from one address are no chance.
+/// This many departed names at one address indicate a crash loop.
 constexpr std::size_t kCrashLoopNames = 3;
-/// Members that come within this came together; and for how long that is told.
+/// Nodes that join within the first interval count as one batch. The batch is reported for the
+/// second interval.
 constexpr base::Duration kMergeWindow = 20s;
 constexpr base::Duration kMergeReportTime = 1h;
 constexpr std::size_t kMinMassJoin = 3;
-/// A process may go on for a moment while it leaves.
+/// A process may keep running briefly after it has left.
 constexpr base::Duration kLeaveGrace = 10s;
-/// Who left is asked in every round whether it is really gone.
+/// Maximum age of a response that shows a left node is still running. Left nodes are polled in
+/// every round.
 constexpr base::Duration kMaxResponseAge = 30s;
 
 bool isLivePeer(const MemberStatus& status) {
@@ -42,7 +44,7 @@ const MemberStatus* findStatus(const ClusterSnapshot& snapshot, const std::strin
     return member ? &snapshot.status(*member) : nullptr;
 }
 
-/// By its own word, where it can be heard.
+/// Returns true if the node advertises `address`. Prefers the node's own member list if available.
 bool advertises(const ClusterSnapshot& snapshot, const std::string& name,
                 const base::Endpoint& address) {
     const auto member = snapshot.matrix().findMember(name);
@@ -56,12 +58,12 @@ bool advertises(const ClusterSnapshot& snapshot, const std::string& name,
            snapshot.status(*member).address().isSameAddress(address);
 }
 
-/// More than one name has answered at an address, and they go on doing so in turn.
+/// Reports an address at which several names keep responding alternately.
 void proposeSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory::Entry& record,
                           Hypotheses& out) {
     const std::set<std::string> set = record.names();
     std::vector<std::string> names(set.begin(), set.end());
-    // Whoever has left does not run there any more, and nodes of ours come and go.
+    // Ignore nodes that have left, and Swimscope nodes, which join and leave often.
     std::erase_if(names, [&snapshot](const std::string& name) {
         const MemberStatus* status = findStatus(snapshot, name);
         return status && (status->isSwimscope() || status->verdict() == Verdict::Left);
@@ -90,8 +92,8 @@ void proposeSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory:
     out.prove(finding.build());
 }
 
-/// Two processes answer to one name, each at an address of its own. Tables that list both tell
-/// more.
+/// Reports two processes that respond under one name at different addresses. A finding based on
+/// member lists takes precedence.
 void proposeDuplicateNames(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     for (const auto& [name, addresses] :
@@ -111,7 +113,8 @@ void proposeDuplicateNames(const RuleContext& context, Hypotheses& out) {
     }
 }
 
-/// Where nobody is by anybody's word, a member answers that can be asked at its own address too.
+/// Reports a port forward or load balancer: an address that no node advertises but that reaches a
+/// node which also responds at its own address.
 void proposeForwardedAddresses(const ClusterSnapshot& snapshot, std::set<base::Endpoint>& explained,
                                Hypotheses& out) {
     const auto& reachability = snapshot.reachability().all();
@@ -144,8 +147,9 @@ void proposeForwardedAddresses(const ClusterSnapshot& snapshot, std::set<base::E
     }
 }
 
-/// Of those who stand at one address; "" when that cannot be told. Who answered `last` is there
-/// unless it has gone since, and the one after it may not have been asked yet.
+/// Returns which of the `members` that share an address currently runs there, or an empty string if
+/// unknown. The `last` name to respond wins unless it has gone down, because its successor may not
+/// have been polled yet.
 std::string findCurrentName(const std::string& last,
                             const std::vector<const MemberStatus*>& members) {
     std::vector<const MemberStatus*> live;
@@ -165,13 +169,13 @@ std::string findCurrentName(const std::string& last,
                                  : last;
 }
 
-/// Several names stand at one address, and at most one of them answers there: one process after the
-/// other, each under a name of its own.
+/// Reports a process that restarts under new names: several names share an address and at most one
+/// of them responds there.
 void proposeRenamed(const RuleContext& context, const base::Endpoint& address,
                     const std::vector<const MemberStatus*>& members, Hypotheses& out) {
     std::vector<std::string> departed;
     const std::string now = findCurrentName(context.names.lastNameAt(address), members);
-    // Whoever answers elsewhere only says that it is here.
+    // A node that responds at another address merely advertises this one.
     std::set<base::Endpoint> answering;
     for (const MemberStatus* member : members) {
         const bool answers = member->verdict() == Verdict::Alive &&
@@ -217,14 +221,14 @@ void proposeRenamed(const RuleContext& context, const base::Endpoint& address,
     out.prove(finding.nodes(departed).build());
 }
 
-/// Members by where they say that they are, where two or more stand at one place.
+/// Groups the members by advertised address and checks each address that two or more share.
 void proposeReusedAddresses(const RuleContext& context, const std::set<base::Endpoint>& shared,
                             Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     std::vector<std::pair<base::Endpoint, const MemberStatus*>> addresses;
     for (const std::size_t member : snapshot.memberIndex().addressCollisions) {
         const MemberStatus& status = snapshot.status(member);
-        // Whom only Serf's list names has an address when it was known before.
+        // A node that only Serf lists has an address only if it was seen earlier.
         const base::Endpoint address = status.address();
         const bool hasAddress = address.ip.isV4() || address.ip.isV6();
         if (hasAddress && !status.isSwimscope() && status.verdict() != Verdict::Left) {
@@ -248,7 +252,7 @@ void proposeReusedAddresses(const RuleContext& context, const std::set<base::End
     }
 }
 
-/// Each answers where the other says that it is.
+/// Reports pairs of nodes that each respond at the other's advertised address.
 void proposeSwappedAddresses(const RuleContext& context, std::set<base::Endpoint>& explained,
                              Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
@@ -271,11 +275,11 @@ void proposeSwappedAddresses(const RuleContext& context, std::set<base::Endpoint
     }
 }
 
-/// Who has come of late, whatever became of it since, and who was there before.
+/// Divides the members into recent joiners, whatever their current state, and earlier members.
 struct Arrivals {
     std::vector<const MemberStatus*> newcomers;
     std::vector<const MemberStatus*> existing;
-    /// Of both, by where they were.
+    /// Members of both kinds that are down or have left, by address.
     std::map<base::Endpoint, std::vector<const MemberStatus*>> departedByAddress;
 
     explicit Arrivals(const ClusterSnapshot& snapshot) {
@@ -294,7 +298,7 @@ struct Arrivals {
         }
     }
 
-    /// Those who have gone from where the newcomer is now.
+    /// Returns the departed members that had the address of `newcomer`.
     std::vector<const MemberStatus*> findPredecessors(const MemberStatus& newcomer) const {
         const auto record = departedByAddress.find(newcomer.address());
         std::vector<const MemberStatus*> found;
@@ -304,8 +308,8 @@ struct Arrivals {
         }
         return found;
     }
-    /// So many came together with `first` to places where nobody was: strangers, even if they were
-    /// gone already when we heard of them.
+    /// Counts the nodes that joined together with `first` at previously unused addresses, including
+    /// nodes that were already gone when first seen.
     std::size_t countForeignNodes(const MemberStatus& first) const {
         return static_cast<std::size_t>(
             std::count_if(newcomers.begin(), newcomers.end(), [&](const MemberStatus* candidate) {
@@ -316,8 +320,8 @@ struct Arrivals {
     }
 };
 
-/// Strangers came at once, and one of them sits where a former member was: two clusters have met.
-/// False when nothing speaks for it.
+/// Reports a cluster merge if several unknown nodes joined at once and one of them has a former
+/// member's address. Returns false if there is no such evidence.
 bool proposeMerge(const ClusterSnapshot& snapshot, Hypotheses& out) {
     const auto hasDeparted = [&](std::size_t member) {
         return snapshot.status(member).history()->currentAbsence ||
@@ -333,7 +337,7 @@ bool proposeMerge(const ClusterSnapshot& snapshot, Hypotheses& out) {
     for (const MemberStatus* newcomer : arrivals.newcomers) {
         const auto before = isLivePeer(*newcomer) ? arrivals.findPredecessors(*newcomer)
                                                   : std::vector<const MemberStatus*>();
-        // Several, one after the other, are a process that starts anew under other names.
+        // Several predecessors indicate a process that restarts under new names.
         if (before.size() == 1 && !before.front()->joinedAt()) {
             former = before.front();
             occupant = newcomer;
@@ -351,8 +355,8 @@ bool proposeMerge(const ClusterSnapshot& snapshot, Hypotheses& out) {
     if (residents.empty()) {
         return false;
     }
-    // Who said goodbye was probably started anew under another name, and somebody may have come
-    // beside it.
+    // After a graceful leave, the node probably restarted under a new name and one more node may
+    // have joined by coincidence.
     const std::size_t foreignCount = arrivals.countForeignNodes(*occupant);
     if (foreignCount < (former->history()->currentAbsence ? 1u : 2u)) {
         return false;
@@ -384,11 +388,12 @@ bool proposeMerge(const ClusterSnapshot& snapshot, Hypotheses& out) {
     return true;
 }
 
-/// Blanks beyond ASCII's and characters without a width, as they slip in when a name is copied.
+/// Non-ASCII spaces and zero-width characters, which can slip in when a name is copied.
 constexpr std::string_view kInvisibleChars[] = {"\u00a0", "\u00ad", "\u200b", "\u200c", "\u200d",
                                                 "\u200e", "\u200f", "\u2060", "\u3000", "\ufeff"};
 
-/// As DNS and Consul compare names: without case, blanks and what cannot be seen.
+/// Normalizes a name the way DNS and Consul compare names: ignoring case, spaces and invisible
+/// characters.
 std::string normalizeName(std::string name) {
     for (const std::string_view invisible : kInvisibleChars) {
         for (std::size_t at = name.find(invisible); at != std::string::npos;
@@ -406,12 +411,13 @@ std::string normalizeName(std::string name) {
     return plain;
 }
 
-/// It answers us, and calls itself left: the process goes on outside of the cluster.
+/// Reports nodes that list themselves as left but still respond, so the process keeps running
+/// outside the cluster.
 void proposeLeftButRunning(const ClusterSnapshot& snapshot, Hypotheses& out) {
     for (const std::size_t member : snapshot.notable()) {
         const MemberStatus& status = snapshot.status(member);
-        // Whatever the others think of it: who has forgotten its goodbye may take it back from an
-        // old table.
+        // Trust the node's own state: a peer that has reaped the leave may re-add the node from a
+        // stale member list.
         const bool reportsLeft = reportsSelfAsLeft(snapshot.matrix(), member);
         if (status.isSwimscope() || (status.verdict() != Verdict::Left && !reportsLeft)) {
             continue;
@@ -420,7 +426,7 @@ void proposeLeftButRunning(const ClusterSnapshot& snapshot, Hypotheses& out) {
         if (!reach || reach->isSilent()) {
             continue;
         }
-        // Others heard its goodbye before it was left for all.
+        // Some observers saw the leave before the verdict changed to left.
         std::vector<std::size_t> leftReporters = snapshot.observersByState(member).left;
         if (const auto selfEntry = snapshot.findResponder(status.name());
             selfEntry && reportsLeft) {
@@ -435,7 +441,7 @@ void proposeLeftButRunning(const ClusterSnapshot& snapshot, Hypotheses& out) {
         if (answers && last <= since + kLeaveGrace) {
             snapshot.requestRecheck(since + kLeaveGrace);
         }
-        // Tables from before it may have started anew say nothing of now.
+        // Ignore member lists that may predate a restart of the node.
         const bool current =
             leftReporters.empty() ||
             std::any_of(leftReporters.begin(), leftReporters.end(), [&](std::size_t responder) {
@@ -456,18 +462,21 @@ void proposeLeftButRunning(const ClusterSnapshot& snapshot, Hypotheses& out) {
     }
 }
 
-/// Many came at once, and nobody went: probably they were a cluster before.
+/// Reports many nodes that joined at once without replacing any. They may have been a separate
+/// cluster.
 void proposeMassJoin(const ClusterSnapshot& snapshot, Hypotheses& out) {
     if (!snapshot.memberIndex().hasNewMembers) {
         return;
     }
     struct JoinBatch {
         std::size_t count = 0;
-        /// As many as a finding shows, and beyond them whoever may have a symptom to be explained.
+        /// As many names as a finding shows, plus any further nodes that may have symptoms to
+        /// explain.
         std::vector<std::string> names;
     };
     std::map<base::Instant, JoinBatch> arrivals;
-    // Asked in order, so that whoever was passed is cut off.
+    // Members are tested in ascending order, so containsAddress() can drop the entries that it has
+    // passed.
     std::span<const std::size_t> crowded = snapshot.memberIndex().addressCollisions;
     std::span<const std::size_t> notable = snapshot.notable();
     const auto isAmong = [](std::span<const std::size_t>& rest, std::size_t member) {
@@ -491,7 +500,7 @@ void proposeMassJoin(const ClusterSnapshot& snapshot, Hypotheses& out) {
         if (near == arrivals.end() || near->first > *status.joinedAt() + kMergeWindow) {
             near = arrivals.emplace(*status.joinedAt(), JoinBatch()).first;
         }
-        // Several names at one place are one process after the other.
+        // Several names at one address are successive processes, so count them once.
         if (isAmong(crowded, member) && !addresses.insert(status.address()).second) {
             continue;
         }
@@ -521,7 +530,7 @@ void proposeMassJoin(const ClusterSnapshot& snapshot, Hypotheses& out) {
 void proposeSimilarIdentities(const ClusterSnapshot& snapshot, Hypotheses& out) {
     std::map<std::string, std::vector<std::string>> names;
     std::map<std::string, std::vector<std::string>> ids;
-    // Most names are plain already, and no two members have one name.
+    // Check only the candidates: most names are already normalized, and member names are unique.
     for (const std::size_t member : snapshot.memberIndex().ambiguousIdentities) {
         const MemberStatus& status = snapshot.status(member);
         if (!snapshot.traits(member).hasNormalizedName) {

@@ -10,7 +10,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Members whose contact fails now for such a reason.
+/// Returns the nodes whose polls currently fail for one of `reasons`.
 std::vector<std::string> nodesFailingWith(const ClusterSnapshot& snapshot,
                                           std::initializer_list<poller::FetchError> reasons) {
     std::vector<std::string> names;
@@ -41,7 +41,7 @@ void proposeLocalFirewall(const ClusterSnapshot& snapshot, Hypotheses& out) {
     out.prove(finding.build());
 }
 
-/// Whoever answers does so with a key that we do not have, and did not before.
+/// Reports a key change if nodes respond with an unknown key and no poll succeeds.
 void proposeKeyChange(const ClusterSnapshot& snapshot, Hypotheses& out) {
     const std::vector<std::string> names =
         nodesFailingWith(snapshot, {poller::FetchError::KeyMismatch});
@@ -61,7 +61,7 @@ void proposeKeyChange(const ClusterSnapshot& snapshot, Hypotheses& out) {
     out.prove(finding.build());
 }
 
-/// Nobody answers: neither those that did, nor those whose addresses we know.
+/// Reports a lost connection if no known node responds.
 void proposeConnectionLost(const ClusterSnapshot& snapshot, Hypotheses& out) {
     std::vector<std::string> silent;
     base::Instant last{};
@@ -97,7 +97,7 @@ void proposeConnectionLost(const ClusterSnapshot& snapshot, Hypotheses& out) {
     out.prove(finding.build());
 }
 
-/// Members that are read, and from whom no ping comes back.
+/// Returns the nodes that respond over TCP but not to UDP pings.
 std::vector<std::string> findTcpOnlyNodes(const RuleContext& context) {
     const ClusterSnapshot& snapshot = context.snapshot;
     std::vector<std::string> names;

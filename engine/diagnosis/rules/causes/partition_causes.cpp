@@ -12,9 +12,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Members that die within this time may have one cause.
+/// Nodes that die within this window may have a common cause.
 constexpr base::Duration kCommonCauseWindow = 60s;
-/// Whoever is cut off has soon lost so many.
+/// An isolated node soon loses at least this many peers.
 constexpr std::size_t kMinLostPeers = 2;
 
 class StateCounter {
@@ -43,12 +43,12 @@ private:
         return m_counts[1 + static_cast<std::size_t>(state)];
     }
 
-    /// Not listed, and then by belief.
+    /// Index 0 counts unlisted nodes. The other entries are indexed by reported state plus one.
     std::array<std::size_t, 2 + static_cast<std::size_t>(poller::ReportedState::Unknown)>
         m_counts{};
 };
 
-/// What one group says of all the others.
+/// Formats the states that one group reports for the nodes of all other groups.
 Phrase formatGroupView(const RuleContext& context, std::size_t group) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const Partitions& partitions = context.partitions;
@@ -81,8 +81,7 @@ FindingBuilder makePartitionFinding(CauseCode cause, const std::string& subject)
 
 using Groups = std::vector<std::vector<std::size_t>>;
 
-/// The islands, the largest first. Of our own nodes nothing is told: who is there with one of them
-/// alone is there with nobody.
+/// Returns the partition groups, largest first. Omits groups that consist only of Swimscope nodes.
 Groups findPeerGroups(const RuleContext& context) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const auto isPeer = [&](std::size_t responder) {
@@ -98,15 +97,16 @@ Groups findPeerGroups(const RuleContext& context) {
     return groups;
 }
 
-/// A doubt that is refuted at once cuts nobody off, and whoever was restarted has to be heard of.
+/// Returns true if peers have disputed `member` for longer than a refutation takes. A quickly
+/// refuted suspicion or a recent restart is not isolation.
 bool isDisputedPastTimeout(const ClusterSnapshot& snapshot, std::size_t member) {
     const auto& since = snapshot.status(member).history()->disputedSince;
     return since &&
            (snapshot.isOneShot() || snapshot.now() > *since + ClusterSnapshot::kRefuteTime);
 }
 
-/// It cannot read the others' key, or somebody else answers where it says that it is: that is told
-/// as such, and the others doubt it for that.
+/// Returns true if the node uses a different key or another node responds at its advertised
+/// address. Other rules report these faults, and they explain why peers suspect the node.
 bool hasKeyOrAddressFault(const RuleContext& context, std::size_t member) {
     const MemberStatus& status = context.snapshot.status(member);
     const std::string_view there =
@@ -115,7 +115,7 @@ bool hasKeyOrAddressFault(const RuleContext& context, std::size_t member) {
            (!there.empty() && there != status.name());
 }
 
-/// Nobody knows anybody of the others: whoever asks both asks two clusters.
+/// Reports groups that do not list each other's nodes at all, and so are separate clusters.
 void proposeSeparateClusters(const ClusterSnapshot& snapshot, const Groups& groups,
                              Hypotheses& out) {
     FindingBuilder finding(CauseCode::Partition, Severity::Info, "cluster");
@@ -128,8 +128,8 @@ void proposeSeparateClusters(const ClusterSnapshot& snapshot, const Groups& grou
     out.prove(finding.build());
 }
 
-/// Members of several groups answer us, so their tables prove it. False when what is apart is no
-/// split of theirs.
+/// Reports a partition proven by member lists from several groups. Returns false if the groups have
+/// another explanation.
 bool proposeProvenPartition(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const Groups groups = findPeerGroups(context);
@@ -182,8 +182,8 @@ bool proposeProvenPartition(const RuleContext& context, Hypotheses& out) {
     return true;
 }
 
-/// Whoever is cut off alone doubts the others itself, and tells nobody: that others are doubted
-/// elsewhere has another cause.
+/// Returns true if the symptoms fit the isolation of this one node. An isolated node suspects its
+/// peers but cannot spread that, so suspicions at other nodes point to another cause.
 bool isOnlyIsolatedNode(const RuleContext& context, const std::string& isolatedName) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const auto selfIndex = snapshot.findResponder(isolatedName);
@@ -209,8 +209,8 @@ bool isOnlyIsolatedNode(const RuleContext& context, const std::string& isolatedN
     return !selfIndex || suspectedCount >= std::min(kMinLostPeers, snapshot.responderCount() - 1);
 }
 
-/// Members that answer us, and that most others hold suspect or dead. One is cut off; several are
-/// the beginning of a split that the tables do not show to its end yet.
+/// Reports responding nodes that most peers mark suspect or dead. One such node is isolated.
+/// Several indicate a partition that the member lists do not fully show yet.
 void proposeIsolatedNodes(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     std::vector<std::string> names;
@@ -250,15 +250,16 @@ void proposeIsolatedNodes(const RuleContext& context, Hypotheses& out) {
     }
 }
 
-/// Its host refuses the connection, or accepts it for a process that says nothing: nothing cuts it
-/// off from here.
+/// Returns true if the node's host refuses the connection or accepts it without responding. Either
+/// way, the host is reachable.
 bool isHostUp(const Reachability* reach) {
     return reach && reach->isFailing() &&
            (reach->failureKind == poller::FetchError::Refused ||
             reach->failureKind == poller::FetchError::Unresponsive);
 }
 
-/// Seen from one side only: several died together, and none of their hosts can be reached.
+/// Reports a partition seen from one side only: several nodes died together and none of their hosts
+/// is reachable.
 void proposeOneSidedPartition(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     std::vector<std::string> departed;
@@ -272,7 +273,7 @@ void proposeOneSidedPartition(const RuleContext& context, Hypotheses& out) {
         if (status.verdict() != Verdict::Dead || status.isSwimscope()) {
             continue;
         }
-        // Of whom memberlist had forgotten when we came nobody knows that they went together.
+        // The time of death is unknown for nodes that were reaped before monitoring began.
         const bool reapedBeforeStart =
             status.sinceIsUpperBound() && snapshot.matrix().tally(member).listed() == 0;
         if (reapedBeforeStart || isHostUp(snapshot.reachability().find(status.name()))) {
@@ -281,13 +282,13 @@ void proposeOneSidedPartition(const RuleContext& context, Hypotheses& out) {
         departed.emplace_back(status.name());
         const Reachability* reach = snapshot.reachability().find(status.name());
         allPolled = allPolled && reach && reach->isFailing();
-        // Whom only Serf's list names has no address.
+        // A node that only Serf lists has no address.
         const bool hasAddress = status.address().ip.isV4() || status.address().ip.isV6();
         hasAddress ? void(addresses.insert(status.address())) : void(++withoutAddress);
         first = std::min(first, status.since());
         last = std::max(last, status.since());
     }
-    // Several names at one place were one process after the other.
+    // Count addresses, because several names at one address were successive processes.
     if (addresses.size() + withoutAddress < 2 || last - first > kCommonCauseWindow ||
         snapshot.responderCount() == 0) {
         return;

@@ -11,31 +11,32 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// What happened within this belongs to one restart of the cluster.
+/// Restarts within this window belong to one rolling restart.
 constexpr base::Duration kRestartWindow = 10min;
-/// A process that is away for so long is no restart, unless others took longer before; then it may
-/// take so many times as long.
+/// Longer downtime does not count as a restart. If earlier restarts took longer, the limit is the
+/// longest one times kRestartTimeFactor.
 constexpr base::Duration kMaxRestartTime = 15s;
 constexpr int kRestartTimeFactor = 2;
 constexpr std::int64_t kCrashLoopRestarts = 3;
-/// A restart that is over is told for so long.
+/// A completed restart is reported for this long.
 constexpr base::Duration kRestartReportTime = 90s;
 
 struct Restarts {
-    /// Away now, and not for longer than those before.
+    /// Nodes that are down and still within the expected restart time.
     std::vector<std::string> down;
     std::vector<std::string> restarted;
-    /// Of those, who has been back for so short a time that others may still doubt it.
+    /// Restarted nodes that returned so recently that peers may still suspect them.
     std::vector<std::string> recentlyRestarted;
     base::Instant lastReturnAt{};
-    /// They were away one after the other, as far as can be told of so short a time.
+    /// True if the nodes were down one after another, ignoring short overlaps.
     bool isRolling = true;
-    /// Somebody is away for longer than a restart takes, though not for longer than those before.
+    /// True if a node is down for longer than kMaxRestartTime, but within the limit set by earlier
+    /// restarts.
     bool slow = false;
 };
 
-/// Two that were away together for longer than a restart takes went for one reason, and that says
-/// nothing of how long a restart takes here.
+/// Returns false if two absences overlap for longer than a restart takes. They then share a cause
+/// and do not indicate this cluster's restart time.
 bool wereSequential(std::vector<Absence> absences) {
     std::sort(absences.begin(), absences.end(),
               [](const Absence& a, const Absence& b) { return a.from < b.from; });
@@ -49,15 +50,15 @@ bool wereSequential(std::vector<Absence> absences) {
     return true;
 }
 
-/// Members that went and returned lately, or have just gone. Only where a port was closed meanwhile
-/// did a process end.
+/// Collects the nodes that recently restarted or have just gone down. A past absence counts only if
+/// the port was closed, which proves that the process exited.
 Restarts collectRestarts(const ClusterSnapshot& snapshot) {
     Restarts restarts;
     base::Duration longest{};
     std::vector<Absence> absences;
     for (const std::size_t member : snapshot.notable()) {
         const MemberStatus& status = snapshot.status(member);
-        // Who is gone again has not come back.
+        // A node that is down again has not completed a restart.
         if (!status.history()->absences.empty() && !status.isSwimscope() &&
             !status.history()->currentAbsence && status.verdict() != Verdict::Dead &&
             snapshot.now() < status.history()->absences.back().until + kRestartWindow &&
@@ -78,13 +79,13 @@ Restarts collectRestarts(const ClusterSnapshot& snapshot) {
                                        : kMaxRestartTime;
     for (const std::size_t member : snapshot.notable()) {
         const MemberStatus& status = snapshot.status(member);
-        // Whom the cluster has forgotten already was away for longer than we have looked.
+        // A node that is already reaped has been down since before it was observed.
         if (!status.history()->currentAbsence || status.isSwimscope() ||
             status.verdict() == Verdict::Left || status.reapedSince() ||
             snapshot.now() >= status.history()->currentAbsence->from + timeout) {
             continue;
         }
-        // A process that is there and hangs is no restart. Neither is a refusal by this host.
+        // A hung process is not a restart. Neither is a connection refused by this host.
         const Reachability* reach = snapshot.reachability().find(status.name());
         if (!reach || !reach->isFailing() ||
             (reach->failureKind != poller::FetchError::Unresponsive && !reach->refusedByThisHost)) {
@@ -119,7 +120,8 @@ FindingBuilder makeRestartFinding(const Restarts& restarts) {
     return finding;
 }
 
-/// Somebody has just begun to doubt it: while members are restarted in turn, it is probably next.
+/// Returns true if `member` has only just become suspected. In a rolling restart, it is probably
+/// the next node.
 bool isLikelyNextToRestart(const RuleContext& context, std::size_t member) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const base::Instant cutoff = snapshot.now() - ClusterSnapshot::kRefuteTime;
@@ -148,7 +150,8 @@ void proposeRollingRestart(const RuleContext& context, Hypotheses& out) {
             next.emplace_back(snapshot.memberName(member));
         }
     }
-    // Several that go at once are no restart in turn, unless as many came back before.
+    // Several nodes down at once are not a rolling restart, unless at least as many have already
+    // returned.
     if (restarts.down.size() > std::max<std::size_t>(restarts.restarted.size(), 1)) {
         return;
     }
@@ -161,7 +164,8 @@ void proposeRollingRestart(const RuleContext& context, Hypotheses& out) {
                          "{0} members were restarted: {1}", restarts.restarted.size(),
                          formatList(restarts.restarted)))
             .nodes(next);
-        // Whoever went a moment ago shows nothing yet, and the others were restarted all the same.
+        // A node that has just gone down may have no symptoms yet, but the completed restarts must
+        // still be reported.
         over ? out.prove(finding.build()) : out.note(finding.build());
     }
     if (over) {
@@ -190,7 +194,7 @@ void proposeCrashLoops(const RuleContext& context, Hypotheses& out) {
                               return absence.refused && !absence.graceful &&
                                      snapshot.now() < absence.until + kRestartWindow;
                           });
-        // Two processes at one address seem to be one that begins anew.
+        // Two processes at one address would be mistaken for one process that keeps restarting.
         if (recentCount < kCrashLoopRestarts || status.isSwimscope() ||
             hasSharedAddress(snapshot, context.names, member)) {
             continue;
@@ -206,8 +210,8 @@ void proposeCrashLoops(const RuleContext& context, Hypotheses& out) {
     }
 }
 
-/// It goes on answering us, and others lose it and find it again. While they are apart it doubts
-/// them as well, so that they refute too; who has to do so most often is the cause.
+/// Reports a responding node that peers repeatedly lose and find again. While unreachable, it
+/// suspects its peers, so they refute too. The node that refutes most often is the cause.
 void proposeFlapping(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     if (snapshot.hasAnyPacketLoss()) {
@@ -229,7 +233,7 @@ void proposeFlapping(const RuleContext& context, Hypotheses& out) {
             second = std::max(second, recoveries);
         }
     }
-    // Whom one member alone doubts, as it doubts others, is its victim.
+    // If the only suspecter also suspects other nodes about as often, the suspecter is at fault.
     const bool isFalselySuspected =
         worst && context.suspicions.refutedSuspecters(snapshot.memberName(*worst)).size() == 1 &&
         2 * second > snapshot.recoveryCount(*worst);

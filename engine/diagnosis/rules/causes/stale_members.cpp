@@ -11,8 +11,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// The dead are forgotten after this, at the next end of a probe round (protocol.md 5.7): the WAN
-/// profile's time, and a probe interval of the LAN profile for each member.
+/// Dead entries are reaped after this time, at the end of the next probe round (protocol.md 5.7).
+/// The estimate uses the WAN profile's retention time plus one LAN probe interval per member.
 constexpr base::Duration kDeadRetention = 60s;
 constexpr base::Duration kProbeInterval = 1s;
 
@@ -29,7 +29,7 @@ struct StaleEntry {
     std::string name;
     std::vector<std::size_t> reporters;
     std::vector<std::size_t> dissenters;
-    /// The highest incarnation that the others hold it dead or left at; nothing when none lists it.
+    /// Highest incarnation at which a peer reports the node dead or left. Empty if no peer does.
     std::optional<std::uint32_t> deadIncarnation;
 
     std::uint32_t incarnation(std::size_t responder) const {
@@ -113,7 +113,8 @@ Finding makeStaleAliveFinding(const StaleEntry& stale, const ObserversByState& s
     return finding.build();
 }
 
-/// The others have forgotten it and these still bury it: harmless, a dead row is never believed.
+/// Builds the finding for a dead entry that only some nodes have not reaped. It is harmless,
+/// because peers never adopt a dead entry.
 Finding makeUnreapedFinding(const ClusterSnapshot& snapshot, std::size_t member,
                             const ObserversByState& sides) {
     const std::string_view name = snapshot.memberName(member);
@@ -148,7 +149,7 @@ bool findUnreaped(const ClusterSnapshot& snapshot, std::size_t member,
     return settled;
 }
 
-/// Some still hold alive who is gone for most.
+/// Reports a node that a minority still lists as alive although it is gone for the majority.
 void findStaleAlive(const ClusterSnapshot& snapshot, std::size_t member,
                     const ObserversByState& sides, std::vector<Finding>& out) {
     StaleEntry stale{snapshot, member, std::string(snapshot.memberName(member)), {}, {}, {}};
@@ -187,8 +188,8 @@ void proposeStaleEntry(const ClusterSnapshot& snapshot, std::size_t member,
     }
 }
 
-/// It lives, and some hold it dead at an incarnation that it has not reached: it never heard of the
-/// accusation, and refutes nothing.
+/// Reports a live node that peers mark dead at an incarnation higher than its own. The node never
+/// received the suspicion, so it does not refute it.
 void proposeStaleIncarnation(const ClusterSnapshot& snapshot, std::size_t member,
                              const ObserversByState& sides, Hypotheses& out) {
     std::vector<std::size_t> reporters;
@@ -230,14 +231,14 @@ void proposeStaleIncarnation(const ClusterSnapshot& snapshot, std::size_t member
     out.propose(finding.build());
 }
 
-/// A new machine under the name of a dead one: who knows the old address refuses the new one until
-/// it has forgotten the old (protocol.md 4.4). False when it is no such thing.
+/// Reports a new host that reuses the name of a dead node. Peers reject the new address until they
+/// have reaped the old entry (protocol.md 4.4). Returns false if that is not the case.
 bool proposeReplacedHost(const ClusterSnapshot& snapshot, std::size_t member,
                          const ObserversByState& sides, Hypotheses& out) {
     const base::Endpoint address = sides.selfRow->identity->address();
     const auto selfIndex = snapshot.findResponder(snapshot.memberName(member));
     std::vector<std::size_t> reporters;
-    // Behind a translation of addresses it only says that it is there.
+    // Behind NAT, the node advertises this address but does not respond there.
     if (!selfIndex || !snapshot.view(*selfIndex).address.isSameAddress(address)) {
         return false;
     }

@@ -9,7 +9,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// It was read at the very place where nothing listens now.
+/// Returns true if the address that served the node's member list now refuses connections.
 bool hasExited(const Reachability& reach) {
     return reach.isRefusing() && reach.fetchedAt && reach.fetchedFrom == reach.address;
 }
@@ -37,7 +37,8 @@ Phrase adviceForUnreachable(const ClusterSnapshot& snapshot, const std::vector<S
         "reached from here, ask from a host of the cluster or through a port-forward to each.");
 }
 
-/// One finding for all whose tables are missing: with a port-forward it is nearly everybody.
+/// Builds one finding for all unreachable nodes. Through a port forward, nearly every node is
+/// unreachable.
 Finding reportUnreachable(const ClusterSnapshot& snapshot, const std::vector<Symptom>& symptoms) {
     std::vector<std::string> names;
     names.reserve(symptoms.size());
@@ -55,7 +56,7 @@ Finding reportUnreachable(const ClusterSnapshot& snapshot, const std::vector<Sym
 }
 
 Phrase adviceFor(const ClusterSnapshot& snapshot, const Symptom& symptom) {
-    // An answer from before the doubt says nothing about it.
+    // A response that predates the symptom does not show that the node is running.
     const Reachability* reach = snapshot.reachability().find(symptom.node);
     const auto last = reach ? reach->lastResponse() : std::nullopt;
     const bool isRunning = last && *last > symptom.since && !reach->isFailing();
@@ -84,7 +85,7 @@ Phrase adviceFor(const ClusterSnapshot& snapshot, const Symptom& symptom) {
     }
 }
 
-/// One that misses several who live is the one to look at.
+/// Reports each observer whose member list lacks several live nodes.
 void reportIncompleteLists(std::vector<Symptom>& symptoms, std::vector<Finding>& out) {
     std::map<std::string, std::vector<Symptom>> missing;
     for (const Symptom& symptom : symptoms) {
@@ -115,7 +116,7 @@ void reportIncompleteLists(std::vector<Symptom>& symptoms, std::vector<Finding>&
     }
 }
 
-/// It has just begun, and one look later it is refuted or more than a doubt.
+/// Returns true if the suspicion is so recent that it may still be refuted.
 bool isNewSuspicion(const ClusterSnapshot& snapshot, const Symptom& symptom) {
     return symptom.kind == SymptomKind::ReportedSuspect && !snapshot.isOneShot() &&
            snapshot.now() < symptom.since + ClusterSnapshot::kRefuteTime;
@@ -162,8 +163,8 @@ std::vector<Finding> reportUnexplained(const ClusterSnapshot& snapshot,
 
 namespace {
 
-/// No ping passes between the groups, whatever tables say: one that reaches all of them, as our own
-/// node may, carries their gossip across.
+/// Reports a partition found by the connectivity test. Member lists may not show it, because a node
+/// that reaches all groups, such as the local node, relays their gossip.
 bool proveMeasuredPartition(const RuleContext& context, Hypotheses& out) {
     const auto partition =
         std::find_if(context.badLinks.begin(), context.badLinks.end(),
@@ -179,7 +180,7 @@ bool proveMeasuredPartition(const RuleContext& context, Hypotheses& out) {
 
 void proposeAll(const RuleContext& context, Hypotheses& out) {
     proposeLocalCauses(context, out);
-    // In a split everybody doubts half of the others, and that explains it.
+    // A partition already explains widespread suspicions, so the rules for those are skipped.
     const bool measured = proveMeasuredPartition(context, out);
     const bool partition = measured || context.partitions.isPartitioned();
     const bool mutual = !partition && proposeMutualSuspicions(context, out);

@@ -9,16 +9,16 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Whoever was asked twice in vain.
+/// Time that covers two failed polls.
 constexpr base::Duration kTwoPollsTime = std::chrono::seconds(5);
 
-/// It accepts a stream and gives nothing, or the way to its port is closed for streams.
+/// Returns true if TCP connections to the node stay silent or are closed without data.
 bool acceptsWithoutReply(const Reachability& reach) {
     return reach.failureKind == poller::FetchError::Unresponsive ||
            reach.failureKind == poller::FetchError::Closed;
 }
 
-/// It answers pings by datagram, and its table cannot be read.
+/// Proposes a cause for a node that answers UDP pings but whose member list cannot be fetched.
 void proposeUdpOnly(std::string_view name, const Reachability& reach, Hypotheses& out) {
     if (acceptsWithoutReply(reach)) {
         FindingBuilder finding(CauseCode::FdExhaustion, Severity::Warning, name);
@@ -50,7 +50,7 @@ void proposeUdpOnly(std::string_view name, const Reachability& reach, Hypotheses
     out.propose(finding.build());
 }
 
-/// Its streams pass, and a share of its datagrams does not.
+/// Reports a node whose TCP works while some of its UDP packets are lost.
 void proposePacketLoss(std::string_view name, const Reachability& reach, Hypotheses& out) {
     FindingBuilder finding(CauseCode::PacketLoss, Severity::Warning, name);
     finding.text(phrase("datagrams to {0} or from it get lost, more than elsewhere", name))
@@ -104,7 +104,7 @@ void proposeUnresponsive(const RuleContext& context, Hypotheses& out) {
         const bool isAmbiguous =
             reach->hasAmbiguousAddress() ||
             ((hasLoss || reach->isTcpOnly()) && hasSharedAddress(snapshot, context.names, member));
-        // One answer that does not come is none.
+        // A single missed response is not significant.
         const bool isPersistent =
             snapshot.isOneShot() || (reach->failures > (reach->hasRecentLoss() ? 3u : 1u) &&
                                      snapshot.now() > *reach->failedSince + kTwoPollsTime);

@@ -14,7 +14,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// How long an address that gossip gave is compared with the tables.
+/// How long a gossiped address is compared with the member lists.
 constexpr base::Duration kGossipedAddressTtl = 2min;
 constexpr std::size_t kMinMismatches = 2;
 
@@ -41,7 +41,7 @@ void reportAddressConflict(std::string_view name, const std::vector<ReportedAddr
     out.push_back(finding.build());
 }
 
-/// It answers where the others know it to be, and says that it is somewhere else.
+/// Reports a node that responds at the address known to its peers but advertises a different one.
 void reportAdvertiseMismatch(std::string_view name, const base::Endpoint& advertised,
                              const base::Endpoint& answers, std::vector<Finding>& out) {
     FindingBuilder finding(CauseCode::BehindNat, Severity::Warning, name);
@@ -121,7 +121,7 @@ void AddressFindings::findSourceMismatches(const ClusterSnapshot& snapshot,
             continue;
         }
         if (probeSource.name != node && !probeSource.name.empty()) {
-            // One process after the other, under names of their own, is told as that.
+            // A restart under a new name is reported by another rule.
             const auto successor = snapshot.matrix().findMember(probeSource.name);
             const auto predecessor = snapshot.matrix().findMember(node);
             if (successor && predecessor &&
@@ -159,7 +159,8 @@ void AddressFindings::findAddressConflict(const ClusterSnapshot& snapshot, std::
         const std::vector<ReportedAddress> listedAt = reportedAddresses(snapshot, member);
         const auto advertised = advertisedAddress(snapshot, member);
         const Reachability* reach = snapshot.reachability().find(name);
-        // One process has one word about itself, wherever it is asked; two have two.
+        // A single process advertises the same address wherever it is polled. Two processes
+        // advertise two.
         if (listedAt.size() > 1 && advertised && reach && reach->unadvertisedAddress) {
             return reportAdvertiseMismatch(name, *advertised, *reach->unadvertisedAddress, out);
         }
@@ -173,7 +174,8 @@ void AddressFindings::findAddressConflict(const ClusterSnapshot& snapshot, std::
         snapshot.now() < alive->second.at + kGossipedAddressTtl &&
         snapshot.now() > alive->second.at + snapshot.gossipTime() &&
         !alive->second.address.isSameAddress(address)) {
-        // What nobody can dial, and what is another one's, is told by the tables soon.
+        // An undialable address or another node's address soon appears in the member lists and is
+        // reported from there.
         const auto& all = snapshot.reachability().all();
         const bool taken = std::any_of(all.begin(), all.end(), [&](const auto& other) {
             return other.first != name && other.second.stableAddress == alive->second.address;
@@ -192,7 +194,7 @@ void AddressFindings::findAddressConflict(const ClusterSnapshot& snapshot, std::
     }
 }
 
-/// Of anybody else nothing is known but one address, so that nothing can be compared.
+/// Returns the members that may have more than one known address.
 std::set<std::size_t> AddressFindings::comparableMembers(const ClusterSnapshot& snapshot) const {
     std::set<std::size_t> members;
     for (const std::size_t member : snapshot.matrix().differingMembers()) {
@@ -235,7 +237,8 @@ void AddressFindings::find(const ClusterSnapshot& snapshot, std::vector<Finding>
         if (status.verdict() == Verdict::Left || !status.hasRecord()) {
             continue;
         }
-        // What nobody can dial is why others hold it dead, so it counts of the dead too.
+        // Check dead nodes too, because an undialable address can be the reason that peers mark a
+        // node dead.
         const base::Endpoint listedAt = status.address();
         const base::Endpoint advertised = advertisedAddress(snapshot, member).value_or(listedAt);
         if (isUndialable(advertised) || isUndialable(listedAt)) {
@@ -244,7 +247,7 @@ void AddressFindings::find(const ClusterSnapshot& snapshot, std::vector<Finding>
         } else if (advertised.ip.isLoopback() || listedAt.ip.isLoopback()) {
             loopback.insert(member);
         } else {
-            // Whoever came to look says nothing about where the members are.
+            // The address of a Swimscope node does not indicate which network the cluster uses.
             elsewhere += status.verdict() != Verdict::Dead && !status.isSwimscope() ? 1 : 0;
             findOtherAddresses(member);
         }

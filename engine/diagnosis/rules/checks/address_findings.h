@@ -11,9 +11,9 @@
 
 namespace swimscope::diagnosis {
 
-/// Addresses that cannot be right: nobody else can dial loopback or 0.0.0.0, one name cannot be at
-/// two places, two members cannot be at one, and a packet should come from where its sender says
-/// that it is. A whole cluster on loopback is a laboratory and no finding.
+/// Detects invalid addresses: an advertised loopback or unspecified address, one name at two
+/// addresses, two nodes at one address, and packets whose source differs from the advertised
+/// address. A cluster that runs entirely on loopback is a test setup and is not reported.
 class AddressFindings {
 public:
     void handleGossip(base::Instant now, const poller::GossipReceived& gossip);
@@ -26,7 +26,7 @@ private:
         base::Endpoint claimed;
         base::Endpoint source;
         std::string name;
-        /// Pulses in a row that say the same wrong thing.
+        /// Number of consecutive reverse probes with the same mismatch.
         std::size_t mismatches = 0;
     };
     struct GossipedAddress {
@@ -41,7 +41,7 @@ private:
     void findSourceMismatches(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
 
     std::map<std::string, ProbeSource, std::less<>> m_probeSources;
-    /// The last place that gossip gave a member.
+    /// The address in the latest alive message for each node.
     std::map<std::string, GossipedAddress, std::less<>> m_gossipedAddresses;
 };
 

@@ -11,7 +11,7 @@ void ConsistencyChecks::handleView(const poller::MemberView& view, const apps::U
     if (view.partial || view.observer.empty()) {
         return;
     }
-    // Our own nodes keep clocks of their own while they are alone.
+    // Skip Swimscope nodes, whose Lamport clocks are independent while they have no peers.
     const poller::ViewRow* selfRow = view.find(view.observer);
     if (selfRow != nullptr && apps::isSwimscope(selfRow->identity->meta())) {
         return;
@@ -43,7 +43,7 @@ void ConsistencyChecks::find(const ClusterSnapshot& snapshot, bool isPartitioned
     m_settings.find(snapshot, out);
     m_addresses.find(snapshot, out);
     findVersionConflicts(snapshot, out);
-    // Agents that do not hear each other lack each other's news.
+    // Serf state is expected to diverge during a partition.
     if (!isPartitioned) {
         m_serf.find(snapshot, out);
         m_leaveIntents.find(snapshot, out);

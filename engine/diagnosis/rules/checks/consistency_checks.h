@@ -14,8 +14,9 @@
 
 namespace swimscope::diagnosis {
 
-/// What members say of themselves, compared: settings, versions, addresses, round trips, and the
-/// states of their applications. What differs is proven by their own words.
+/// Runs the checks that compare nodes: settings, versions, addresses, round-trip times and
+/// application state. Their findings count as proven, because they use data that the nodes report
+/// themselves.
 class ConsistencyChecks {
 public:
     void handleView(const poller::MemberView& view, const apps::UserState& state);

@@ -35,7 +35,7 @@ void StaleLeaveIntents::handleView(const poller::MemberView& view,
             const auto intent = before->second.find(member);
             known = intent == before->second.end() ? nullptr : &intent->second;
         }
-        // A table exchange brings the time of the order, and not the order itself.
+        // A push/pull transfers the Lamport time of the intent, but not the intent itself.
         const bool isStale = known && known->missedByMember && known->ltime == ltime;
         const bool isSuperseded =
             selfTime != m_selfTimes.end() &&
@@ -81,7 +81,7 @@ void StaleLeaveIntents::find(const ClusterSnapshot& snapshot, std::vector<Findin
             if (!responder || !live || selfTime == m_selfTimes.end() || isSuperseded) {
                 continue;
             }
-            // The member itself may be about to answer the order.
+            // The member may be about to refute the intent.
             const base::Instant due = intent.since + snapshot.gossipTime();
             if (snapshot.view(*live).requestedAt < due ||
                 snapshot.view(*responder).requestedAt < due) {
@@ -91,7 +91,7 @@ void StaleLeaveIntents::find(const ClusterSnapshot& snapshot, std::vector<Findin
             reporters[member].push_back(agent);
         }
     }
-    // Who had been asked before the member itself is asked once more.
+    // Request another poll of the agents that were polled before the member itself.
     for (const auto& [member, reported] : m_reportedTimes) {
         const auto selfTime = m_selfTimes.find(member);
         const base::Instant due = reported.since + snapshot.gossipTime();

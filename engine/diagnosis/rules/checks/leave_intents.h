@@ -12,9 +12,9 @@
 
 namespace swimscope::diagnosis {
 
-/// Serf agents that hold an order that a living member should leave, which it never heard: it came
-/// back after somebody had forced it to, and they call it "leaving" for ever. Tables show nothing
-/// of it; the status times of the agents do (apps::hasStaleLeaveIntent).
+/// Detects Serf agents that keep a stale leave intent for a live node. The node returned after a
+/// force-leave and never received the intent, so these agents list it as "leaving" forever. Member
+/// lists do not show this, but the agents' status Lamport times do (apps::hasStaleLeaveIntent).
 class StaleLeaveIntents {
 public:
     void handleView(const poller::MemberView& view, const apps::SerfPushPull& state);
@@ -24,17 +24,20 @@ private:
     struct Intent {
         std::uint64_t ltime = 0;
         base::Instant since{};
-        /// The member was asked since, and had an earlier time: it never heard of the order.
+        /// True if the member was polled later and had an earlier Lamport time, so it never
+        /// received the intent.
         bool missedByMember = false;
     };
 
     void recordReportedTime(const std::string& member, std::uint64_t ltime, base::Instant at);
 
-    /// The time that each agent gives for itself.
+    /// The status Lamport time that each agent reports for itself.
     std::map<std::string, std::uint64_t, std::less<>> m_selfTimes;
-    /// The latest time that anybody gave for a member before it was asked itself.
+    /// Highest Lamport time that any agent reported for a member before that member was polled
+    /// directly.
     std::map<std::string, Intent, std::less<>> m_reportedTimes;
-    /// By agent, members for whom it has a later time than they have themselves.
+    /// For each agent, the members for which it has a later Lamport time than the members
+    /// themselves.
     std::map<std::string, std::map<std::string, Intent>, std::less<>> m_intents;
 };
 

@@ -14,21 +14,21 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Rounds in which a pair fails while the way back does not.
+/// Number of consecutive rounds that a link must fail while the reverse direction works.
 constexpr std::uint32_t kFailuresInARow = 2;
 constexpr std::uint32_t kFailuresIfDelivered = 3;
-/// A round of a usual cluster takes no longer until it comes to the directions.
+/// Maximum time until a round reaches the one-way tests in a typical cluster.
 constexpr base::Duration kOneWayTestDelay = 30s;
-/// A member without any good link to at least so many others is told once and not link by link.
+/// A node that fails to reach at least this many peers gets one finding instead of one per link.
 constexpr std::size_t kMinFailedPeers = 3;
-/// Where more members were measured, nobody is looked for who reaches both sides of a split.
+/// With more nodes than this, the search for a node that bridges a partition is skipped.
 constexpr std::size_t kMaxBridgeSearchNodes = 64;
 
 std::string pairKey(const std::string& a, const std::string& b) {
     return a < b ? a + "|" + b : b + "|" + a;
 }
 
-/// So many links of one member fail by chance, where networks lose a little.
+/// Returns how many of a node's `links` can fail by chance at normal packet loss.
 std::size_t maxRandomFailures(std::size_t links) {
     const double typical = kNormalLoss * static_cast<double>(links);
     return static_cast<std::size_t>(1 + typical + 3 * std::sqrt(typical));
@@ -70,7 +70,7 @@ void LinkFindings::handleLinkProbe(base::Instant now, const poller::LinkProbed& 
     link.from = *from;
     link.to = *to;
     link.last = now;
-    // What does not even arrive is not answered, whatever was measured before.
+    // A failed one-way test overrides an earlier successful probe.
     const bool lost = probe.oneWayDelivered && !*probe.oneWayDelivered;
     if (probe.verdict == poller::LinkProbed::Verdict::Reachable && !lost) {
         link.failures = 0;
@@ -82,11 +82,11 @@ void LinkFindings::handleLinkProbe(base::Instant now, const poller::LinkProbed& 
         link.firstFailure = now;
     }
     if (probe.oneWayDelivered) {
-        // Tried because the pair had failed: this is no second failure.
+        // The one-way test follows a failed probe, so it is not a second failure.
         link.delivers = probe.oneWayDelivered;
         link.failures = std::max(link.failures, 1u);
     } else {
-        // What is known of this direction alone holds until it is tried again.
+        // The one-way result stays valid until that test is repeated.
         ++link.failures;
     }
 }
@@ -96,7 +96,8 @@ const LinkFindings::Link* LinkFindings::link(std::uint32_t from, std::uint32_t t
     return known == m_links.end() ? nullptr : &known->second;
 }
 
-/// The dead reach nobody, and the islands of a split do not reach each other.
+/// Returns false if a link failure is expected, for example because one end is dead or the ends are
+/// in different partition groups.
 bool LinkFindings::shouldReport(const ClusterSnapshot& snapshot, const Partitions& partitions,
                                 const Link& link) const {
     for (const std::uint32_t end : {link.from, link.to}) {
@@ -135,8 +136,9 @@ void LinkFindings::find(const ClusterSnapshot& snapshot, const Partitions& parti
     reportBadLinks(snapshot, bad, out);
 }
 
-/// Members in groups between which nothing passes, though within them it does. Tables need not show
-/// it: whoever reaches several groups, as the one set aside does, carries their gossip across.
+/// Returns the groups of nodes with working links inside each group and none between groups,
+/// ignoring `excluded`. Member lists may not show such a partition, because a node that reaches
+/// several groups relays their gossip.
 LinkFindings::Groups LinkFindings::findGroups(const ClusterSnapshot& snapshot,
                                               std::optional<std::uint32_t> excluded) const {
     std::vector<std::uint32_t> group(m_names.size());
@@ -171,7 +173,7 @@ LinkFindings::Groups LinkFindings::findGroups(const ClusterSnapshot& snapshot,
     std::size_t across = 0;
     std::size_t members = 0;
     for (auto& [first, names] : byGroup) {
-        // One alone is cut off.
+        // A single node is reported as isolated, not as a group.
         if (names.size() < 2) {
             return {};
         }
@@ -182,11 +184,11 @@ LinkFindings::Groups LinkFindings::findGroups(const ClusterSnapshot& snapshot,
     }
     std::stable_sort(result.begin(), result.end(),
                      [](const auto& a, const auto& b) { return a.size() > b.size(); });
-    // Every pair across was asked, one way at least.
+    // Require that every cross-group pair was probed in at least one direction.
     return result.size() > 1 && failing >= across ? result : Groups();
 }
 
-/// One member reaches both sides of a split.
+/// Returns the groups of a partition that a single node bridges.
 LinkFindings::Groups LinkFindings::findBridgedGroups(const ClusterSnapshot& snapshot) const {
     if (m_names.size() > kMaxBridgeSearchNodes) {
         return {};
@@ -240,7 +242,8 @@ void LinkFindings::reportPacketLoss(const std::string& name, std::size_t partner
     out.push_back(finding.build());
 }
 
-/// Members that have no good link at all, by id; those with few are told as well.
+/// Reports nodes with no or few working links. Returns a flag for each node ID that is set if the
+/// node's links should not be reported individually.
 std::vector<bool> LinkFindings::findIsolated(const ClusterSnapshot& snapshot,
                                              const std::vector<const Link*>& bad,
                                              std::vector<Finding>& out) const {
@@ -252,7 +255,7 @@ std::vector<bool> LinkFindings::findIsolated(const ClusterSnapshot& snapshot,
     std::vector<std::vector<std::uint32_t>> partners(m_names.size());
     std::vector<base::Instant> failsSince(m_names.size(), base::Instant::max());
     for (const Link* link : bad) {
-        // What is known to be cut one way is no loss.
+        // A known one-way failure is not packet loss.
         const Link* back = this->link(link->to, link->from);
         if (!back || !findOneWayFailure(*link, *back)) {
             partners[link->from].push_back(link->to);
@@ -262,7 +265,7 @@ std::vector<bool> LinkFindings::findIsolated(const ClusterSnapshot& snapshot,
             failsSince[end] = std::min(failsSince[end], link->firstFailure);
         }
     }
-    // What passed before the first failure says nothing of now.
+    // Ignore successes from before the node's first failure.
     for (const auto& entry : m_links) {
         for (const std::uint32_t end : {entry.second.from, entry.second.to}) {
             if (entry.second.failures == 0 && entry.second.last >= failsSince[end]) {
@@ -279,12 +282,14 @@ std::vector<bool> LinkFindings::findIsolated(const ClusterSnapshot& snapshot,
             continue;
         }
         if (2 * (partners[id].size() + good[id]) < m_names.size()) {
-            // Wait for the rest of its links; one by one they would hide the cause.
+            // Wait for the node's remaining links. Reporting them individually would hide the
+            // cause.
             isolated[id] = true;
             continue;
         }
         if (good[id] > 0) {
-            // It is an end of nearly every link that fails, and others of its links work.
+            // Report packet loss if the node is part of nearly every failed link while its other
+            // links work.
             const auto involved = std::count_if(bad.begin(), bad.end(), [id](const Link* link) {
                 return link->from == id || link->to == id;
             });
@@ -297,7 +302,7 @@ std::vector<bool> LinkFindings::findIsolated(const ClusterSnapshot& snapshot,
             continue;
         }
         isolated[id] = true;
-        // All may get lost once, where much gets lost.
+        // With heavy packet loss, all probes can fail once by chance.
         const bool again = std::all_of(bad.begin(), bad.end(), [id](const Link* link) {
             return (link->from != id && link->to != id) || link->failures >= kFailuresInARow;
         });
@@ -350,8 +355,7 @@ bool LinkFindings::isLost(const Link& link) {
     return link.delivers && !*link.delivers;
 }
 
-/// One of two that both fail is cut one way when its direction alone is known not to deliver and
-/// the other is known to.
+/// Returns the link whose one-way test failed while that of the opposite link passed, or null.
 const LinkFindings::Link* LinkFindings::findOneWayFailure(const Link& a, const Link& b) {
     if (isLost(a) && isDelivered(b)) {
         return &a;
@@ -362,15 +366,15 @@ const LinkFindings::Link* LinkFindings::findOneWayFailure(const Link& a, const L
 void LinkFindings::reportPair(const ClusterSnapshot& snapshot, const Link& bad,
                               std::vector<Finding>& out) const {
     const Link* back = link(bad.to, bad.from);
-    // Each direction is tried alone when all pairs have been asked.
+    // Wait for the one-way tests, which run after all pairs have been probed.
     if (!snapshot.isOneShot() && back && back->failures > 0 && !bad.delivers && !back->delivers &&
         snapshot.now() < std::min(bad.firstFailure, back->firstFailure) + kOneWayTestDelay) {
         return;
     }
-    // What was measured before this one failed says nothing about now.
+    // Ignore a reverse measurement that predates this failure.
     const bool current = back && back->last >= bad.firstFailure;
     if (current && back->failures > 0) {
-        // Of a pair that passed before, three packets in a row may be lost by chance.
+        // A link that worked before can lose three packets in a row by chance.
         const bool isPersistent = bad.failures + back->failures > kFailuresInARow;
         if (const Link* cut = findOneWayFailure(bad, *back)) {
             if (snapshot.isOneShot() || isPersistent || !(bad.hasSucceeded || back->hasSucceeded)) {
@@ -382,7 +386,7 @@ void LinkFindings::reportPair(const ClusterSnapshot& snapshot, const Link& bad,
         }
         return;
     }
-    // One of two alone may be bad luck, and is when each direction was seen to deliver.
+    // A failure in only one direction may be chance, especially if the one-way test passed.
     const std::uint32_t enough = isDelivered(bad) ? kFailuresIfDelivered : kFailuresInARow;
     if (bad.failures >= enough) {
         current ? reportAsymmetric(bad, out) : reportBroken(bad, nullptr, out);
@@ -436,7 +440,7 @@ void LinkFindings::reportAsymmetric(const Link& bad, std::vector<Finding>& out) 
     out.push_back(finding.build());
 }
 
-/// `back` is nothing while the other direction was not measured anew.
+/// Reports a broken link. `back` is null if the reverse direction has no current measurement.
 void LinkFindings::reportBroken(const Link& bad, const Link* back,
                                 std::vector<Finding>& out) const {
     const std::string& from = m_names[bad.from];

@@ -15,14 +15,13 @@
 
 namespace swimscope::diagnosis {
 
-/// What borrowed pings say about the paths between members: cut both ways, or one way only and
-/// which. A single failure says nothing; it counts when the way back fails too, when a direction
-/// tried alone does not deliver, or when it comes again.
+/// Detects broken and one-way links from indirect probes. A single failure is ignored. It counts if
+/// the reverse direction also fails, if a one-way test fails, or if it repeats.
 class LinkFindings {
 public:
     void handleLinkProbe(base::Instant now, const poller::LinkProbed& probe);
 
-    /// What a split explains is not told again.
+    /// Appends the link findings to `out`. Omits failures that a partition explains.
     void find(const ClusterSnapshot& snapshot, const Partitions& partitions,
               std::vector<Finding>& out) const;
 
@@ -31,7 +30,7 @@ private:
         std::uint32_t from = 0;
         std::uint32_t to = 0;
         std::uint32_t failures = 0;
-        /// Of this direction alone, while the pair fails.
+        /// Result of the one-way test for this direction. Set only while the link fails.
         std::optional<bool> delivers;
         bool hasSucceeded = false;
         base::Instant firstFailure{};
@@ -50,11 +49,12 @@ private:
     using Groups = std::vector<std::vector<std::string>>;
     Groups findGroups(const ClusterSnapshot& snapshot, std::optional<std::uint32_t> excluded) const;
     Groups findBridgedGroups(const ClusterSnapshot& snapshot) const;
-    /// False when the links do not part the members.
+    /// Reports a partition if the failed links divide the nodes into groups. Returns false if they
+    /// do not.
     bool findPartition(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
     void reportPacketLoss(const std::string& name, std::size_t partners,
                           std::vector<Finding>& out) const;
-    /// `others` do not reach it.
+    /// Builds the finding for a node that none of `peerCount` peers can reach.
     Finding makeIsolationFinding(const ClusterSnapshot& snapshot, std::uint32_t id,
                                  std::size_t peerCount, base::Instant since) const;
     static bool isDelivered(const Link& link);
@@ -72,7 +72,7 @@ private:
     std::vector<std::string> m_names;
     std::unordered_map<std::string, std::uint32_t> m_ids;
     std::unordered_map<std::uint64_t, Link> m_links;
-    /// Who says nothing when asked to ping others: whom these reach is not known.
+    /// Nodes that do not respond to indirect probe requests, so their outgoing links are unknown.
     std::unordered_set<std::uint32_t> m_silentHelpers;
 };
 

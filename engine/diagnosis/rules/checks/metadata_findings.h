@@ -7,7 +7,8 @@
 
 namespace swimscope::diagnosis {
 
-/// One incarnation, two metadata: one of the two never comes right by itself.
+/// Reports a member with different metadata at the same incarnation. Gossip never resolves such a
+/// conflict.
 void findMetadataDifference(const ClusterSnapshot& snapshot, std::size_t member,
                             std::vector<Finding>& out);
 

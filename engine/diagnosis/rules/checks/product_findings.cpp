@@ -19,7 +19,7 @@ void findMergedProducts(const ClusterSnapshot& snapshot, std::vector<Finding>& o
             continue;
         }
         const std::string& product = snapshot.status(member).role()->product;
-        // We ourselves may be a guest anywhere.
+        // Swimscope nodes can be part of any cluster.
         if (!product.empty() && product != "Swimscope") {
             products[product].emplace_back(names[member]);
         }

@@ -7,7 +7,8 @@
 
 namespace swimscope::diagnosis {
 
-/// Members of two applications in one cluster: somebody's address was reused.
+/// Reports a cluster with nodes of two different products, which usually results from a reused
+/// address.
 void findMergedProducts(const ClusterSnapshot& snapshot, std::vector<Finding>& out);
 
 }  // namespace swimscope::diagnosis

@@ -13,9 +13,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// A small record is gossiped within this; a large one is sent to everybody at once.
+/// Time for a small record to spread by gossip. A large record is sent to all peers directly.
 constexpr base::Duration kRecordPropagationTime = 5s;
-/// More records that the same replicas lack are told as one finding.
+/// If the same replicas lack at least this many records, they are reported in one finding.
 constexpr std::size_t kMinGroupedRecords = 6;
 
 std::string formatTime(std::optional<std::chrono::system_clock::time_point> time) {
@@ -54,7 +54,7 @@ Phrase formatNotification(const apps::AlertmanagerNotification& entry) {
                   entry.receiver, entry.integration);
 }
 
-/// Replicas that have some organisation in common, each with one other at least.
+/// A set of replicas that are connected through shared organizations.
 struct ReplicaGroup {
     std::set<std::string> organizations;
     std::vector<std::string> names;
@@ -128,7 +128,8 @@ void ReplicaFindings::handleView(const poller::MemberView& view,
         record.description = formatNotification(entry);
         record.organization = entry.organization;
         record.expiresAt = entry.expiresAt;
-        // The time changes with every notification; what counts is that there is an entry.
+        // The timestamp changes with every notification, so only the existence of the entry is
+        // compared.
         record.content = record.description.english();
         std::string id = record.content + entry.organization;
         notifications.insert_or_assign(std::move(id), std::move(record));
@@ -167,7 +168,7 @@ void ReplicaFindings::find(const ClusterSnapshot& snapshot, std::vector<Finding>
         out);
 }
 
-/// Who has no organisation in common with others gossips with them for nothing.
+/// Reports groups of replicas that gossip with each other but have no organization in common.
 void ReplicaFindings::findDisjointReplicas(const ClusterSnapshot& snapshot,
                                            std::vector<Finding>& out) const {
     std::vector<ReplicaGroup> groups;
@@ -218,7 +219,7 @@ std::string ReplicaFindings::findOrganization(const Kind& kind, const std::strin
     return {};
 }
 
-/// Its replicas do not all show the same of it in their last answers.
+/// Returns true if the latest views of the replicas disagree on the record.
 bool ReplicaFindings::differs(const ClusterSnapshot& snapshot, const Kind& kind,
                               const std::string& id) const {
     const std::string organization = findOrganization(kind, id);
@@ -249,7 +250,7 @@ std::optional<ReplicaFindings::RecordVariants> ReplicaFindings::collectVariants(
         if (!snapshot.findResponder(name) || !replica.organizations.contains(organization)) {
             continue;
         }
-        // Twice asked, and both times after everybody had time to hear of the newest form.
+        // Require two polls, both after the newest version had time to spread.
         const std::optional<std::string> variant = (replica.*kind.store).stableContent(id);
         if (replica.views < 2 || !variant ||
             replica.previousPollAt < reportedAt + kRecordPropagationTime) {
@@ -283,7 +284,7 @@ void ReplicaFindings::findRecords(const ClusterSnapshot& snapshot, const Kind& k
             }
         }
     }
-    // By who lacks them: a replica that is far behind is one finding.
+    // Group the records by the replicas that lack them, so a lagging replica yields one finding.
     std::map<std::vector<std::string>, std::vector<RecordVariants>> lacking;
     for (const auto& [id, unused] : ids) {
         if (auto variants = collectVariants(snapshot, kind, id)) {

@@ -16,16 +16,17 @@
 
 namespace swimscope::diagnosis {
 
-/// Silences and notifications that the replicas of an Alertmanager do not hold alike: missing at
-/// one, expired or otherwise different there. Grafana has an Alertmanager for each organisation,
-/// and only those of one organisation share anything.
+/// Detects silences and notifications that are missing, expired or different on some Alertmanager
+/// replicas. Grafana runs one Alertmanager per organization, and only replicas of the same
+/// organization share state.
 ///
-/// News takes its time, so a difference counts only when every replica was asked twice after the
-/// newest form of a record was seen, and held the same both times.
+/// Replication takes time, so a difference counts only if every replica was polled twice after the
+/// newest version of the record appeared and returned the same content both times.
 class ReplicaFindings {
 public:
     void handleView(const poller::MemberView& view, const apps::AlertmanagerState& state);
-    /// What the wall shows at an instant; without it nothing is taken for expired.
+    /// Maps `instant` to the wall-clock `time`. Until this is called, no record is treated as
+    /// expired.
     void syncWallClock(base::Instant instant, std::chrono::system_clock::time_point time);
 
     void find(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
@@ -33,47 +34,50 @@ public:
 private:
     using WallTime = std::chrono::system_clock::time_point;
 
-    /// A silence or a notification, as far as replicas must agree on it.
+    /// The fields of a silence or notification on which replicas must agree.
     struct Record {
-        /// For a person.
+        /// Human-readable description.
         base::Phrase description;
-        /// Equal for equal records.
+        /// Comparison key, equal for equal records.
         std::string content;
         std::string organization;
         std::optional<WallTime> endsAt;
         std::optional<WallTime> expiresAt;
-        /// The replica's first view that had it in this form.
+        /// When the replica first reported the record with this content.
         base::Instant since{};
     };
     using Records = std::map<std::string, Record>;
-    /// One kind of records of a replica, in its last view and the one before.
+    /// A replica's records of one kind, from its latest and previous views.
     struct Store {
         Records current;
         Records previous;
         void replace(Records records, base::Instant answeredAt);
-        /// The form in both views, "" for a record that it lacks; nothing while the two differ.
+        /// Returns the record's content if it is the same in both views, with "" for a missing
+        /// record. Returns nullopt if the views differ.
         std::optional<std::string> stableContent(const std::string& id) const;
     };
     struct Replica {
         std::size_t views = 0;
-        /// Whose records it holds; "" are those of Alertmanager, which has no organisations.
+        /// The organizations that the replica serves. The empty name stands for a plain
+        /// Alertmanager, which has none.
         std::set<std::string> organizations;
         base::Instant polledAt{};
         base::Instant previousPollAt{};
         Store silences;
         Store notifications;
     };
-    /// How the replicas hold one record: in forms, "" for those that lack it.
+    /// The replicas grouped by the content that they have for one record. The key "" holds the
+    /// replicas that lack it.
     struct RecordVariants {
         std::string id;
         std::map<std::string, std::vector<std::string>> reporters;
-        /// A form that is not "".
+        /// The record from any replica that has it.
         const Record* record = nullptr;
     };
     struct Kind {
         Store Replica::*store;
         CauseCode finding;
-        /// So many, at whom.
+        /// Message template that takes the number of records and the replicas that lack them.
         base::Template<2> missing;
         base::Template<0> advice;
     };

@@ -12,20 +12,20 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Measurements before a round trip is compared, and in a block of Quickest.
+/// Number of samples required for a comparison, and the block size of WindowedMin.
 constexpr std::uint32_t kSamples = 3;
-/// Links of a member before it has a usual round trip, and links before any is an outlier.
+/// Minimum number of links for a node's median, and minimum total for outlier detection.
 constexpr std::size_t kMinLinksPerNode = 3;
 constexpr std::size_t kMinLinks = 6;
-/// How far beyond the usual is far: at least this, this many times the usual, and this many times
-/// the median deviation of all links.
+/// A link is slow if it exceeds all three thresholds: an absolute excess, a multiple of the typical
+/// time, and a multiple of the median deviation of all links.
 constexpr base::Duration kMinExcess = 20ms;
 constexpr int kSlowFactor = 3;
 constexpr int kDeviations = 8;
-/// A whole member is slow beyond this.
+/// Thresholds above which a node as a whole is slow.
 constexpr base::Duration kMinNodeExcess = 50ms;
 constexpr int kSlowNodeFactor = 5;
-/// Serf's own estimate of how wrong a coordinate is, relative to the round trip.
+/// A coordinate is trusted if Serf's relative error estimate for it is at most this value.
 constexpr double kMaxCoordinateError = 0.3;
 
 base::Duration median(std::vector<base::Duration> values) {
@@ -96,7 +96,7 @@ std::optional<base::Duration> RoundTripFindings::estimateRtt(const std::string& 
     return apps::distance(from->second, to->second);
 }
 
-/// Pairs measured often enough, by name.
+/// Returns the links with enough samples, sorted by node name.
 std::vector<RoundTripFindings::Link> RoundTripFindings::measuredLinks() const {
     std::vector<Link> links;
     for (const auto& [pair, rtt] : m_links) {
@@ -136,8 +136,8 @@ void RoundTripFindings::find(std::vector<Finding>& out) const {
 void RoundTripFindings::findSlowPairs(const std::vector<Link>& links, const MedianRtts& typical,
                                       const std::set<std::string>& slowByPing,
                                       std::vector<Finding>& out) const {
-    // Of a member with too few links nobody can tell whether it or the link is slow; of one that is
-    // slow itself that is told once.
+    // Skip nodes with too few links, where a slow link is indistinguishable from a slow node. Also
+    // skip slow nodes, which are reported separately.
     const base::Duration slow = slowThreshold(typical);
     const auto expectedOf = [&](const Link& link) {
         if (slowByPing.contains(*link.from) || slowByPing.contains(*link.to)) {
@@ -169,7 +169,8 @@ void RoundTripFindings::findSlowPairs(const std::vector<Link>& links, const Medi
         if (expected == base::Duration::zero()) {
             continue;
         }
-        // From either end a round trip is the same: where they differ, one of the two was busy.
+        // A round trip takes equally long from either end, so a difference means that one node was
+        // busy.
         const auto back = m_links.find({*link.to, *link.from});
         const bool quickBack = back != m_links.end() && back->second.hasEnoughSamples() &&
                                back->second.value() <= expected + allowance;
@@ -233,7 +234,7 @@ base::Duration RoundTripFindings::clusterMedian(const MedianRtts& typical) {
     return median(std::move(known));
 }
 
-/// A member whose usual round trip is beyond this is slow itself.
+/// Returns the median round-trip time above which a node counts as slow.
 base::Duration RoundTripFindings::slowThreshold(const MedianRtts& typical) {
     return typical.size() <= kMinLinksPerNode
                ? base::Duration::max()

@@ -14,11 +14,11 @@
 
 namespace swimscope::diagnosis {
 
-/// Round trips far from what the same members need otherwise, or from what Serf estimates.
+/// Detects round-trip times that are far from typical for the nodes involved, or from Serf's
+/// estimate.
 ///
-/// A pair is compared with the slower of its two members' own usual round trips, so that a distant
-/// site is no oddity, and only by the quickest of several measurements, so that a busy moment is
-/// none either.
+/// A link is compared with the higher median of its two nodes, so a remote site is not an outlier.
+/// Only the minimum of several samples is used, so a load spike is not one either.
 class RoundTripFindings {
 public:
     void handleLinkProbe(const poller::LinkProbed& probe);
@@ -26,11 +26,12 @@ public:
 
     void find(std::vector<Finding>& out) const;
 
-    /// The round trip that Serf's coordinates promise; nothing when one of the two is not known.
+    /// Returns the round-trip time estimated from Serf's network coordinates, or nullopt if a
+    /// coordinate is unknown.
     std::optional<base::Duration> estimateRtt(const std::string& a, const std::string& b) const;
 
 private:
-    /// The quickest of the last few measurements: of this block of them and the block before.
+    /// The minimum round-trip time over the current and the previous block of samples.
     struct WindowedMin {
         base::Duration current = base::Duration::max();
         base::Duration previous = base::Duration::max();
@@ -45,7 +46,7 @@ private:
         const std::string* to = nullptr;
         const WindowedMin* rtt = nullptr;
     };
-    /// The median round trip of each member that has links enough.
+    /// The median round-trip time of each node that has enough measured links.
     using MedianRtts = std::map<std::string, base::Duration>;
 
     static base::Duration clusterMedian(const MedianRtts& typical);
@@ -55,7 +56,7 @@ private:
     void findSlowPairs(const std::vector<Link>& links, const MedianRtts& typical,
                        const std::set<std::string>& slowByPing, std::vector<Finding>& out) const;
     void findSlowMembers(const MedianRtts& typical, std::vector<Finding>& out) const;
-    /// Returns whom it tells.
+    /// Reports the nodes that are slow to answer pings from this host, and returns their names.
     std::set<std::string> findSlowPings(std::vector<Finding>& out) const;
     void reportSlowLink(const Link& link, base::Duration typical, std::vector<Finding>& out) const;
     void reportEstimateMismatch(const Link& link, base::Duration estimate,

@@ -11,12 +11,12 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// What nobody has shown in so many rounds of answers is no clock of this cluster any more.
+/// A clock value that no agent has reported for this many rounds is discarded.
 constexpr std::uint64_t kClockRounds = 4;
-/// Steps of the furthest clock that are remembered, and how far apart they are at least.
+/// Minimum spacing and maximum number of the recorded clock peaks.
 constexpr base::Duration kClockStep = std::chrono::milliseconds(250);
 constexpr std::size_t kClockSteps = 64;
-/// A few events may be lost to gossip until the next table exchange.
+/// Minimum lag to report. Gossip may lose a few events until the next push/pull.
 constexpr std::uint64_t kClockLag = 16;
 
 }  // namespace
@@ -61,7 +61,8 @@ void SerfFindings::find(const ClusterSnapshot& snapshot, std::vector<Finding>& o
     findStaleMembers(snapshot, out);
 }
 
-/// Behind what others had shown before it was asked, and long enough for news to travel.
+/// Returns the agent's lag behind the peak that had time to spread before the poll, and records its
+/// clock value.
 SerfFindings::Lag SerfFindings::measureLag(std::size_t clockIndex, std::uint64_t clock,
                                            const poller::MemberView& view) {
     std::deque<ClockPeak>& peaks = m_peaks[clockIndex];
@@ -75,7 +76,7 @@ SerfFindings::Lag SerfFindings::measureLag(std::size_t clockIndex, std::uint64_t
         lag.ticks = known->clock - clock;
         lag.leader = known->agent;
     }
-    // A cluster that began anew has other clocks.
+    // Drop outdated peaks, because the clocks reset when the whole cluster restarts.
     while (!peaks.empty() && peaks.back().seen + kClockRounds * m_agents.size() < m_responseCount) {
         peaks.pop_back();
     }
@@ -100,7 +101,7 @@ void SerfFindings::findLaggingClocks(const ClusterSnapshot& snapshot,
                                      std::vector<Finding>& out) const {
     struct Kind {
         const char* name;
-        /// Of the member, by so many, of whom.
+        /// Message template that takes the agent, its lag and the leading agent.
         base::Template<3> lags;
     };
     constexpr Kind kClockKinds[kClocks] = {
@@ -112,7 +113,8 @@ void SerfFindings::findLaggingClocks(const ClusterSnapshot& snapshot,
              "{0}'s event clock is {1} behind what {2} had before: it misses user events")},
         {"query", base::Template<3>(
                       "{0}'s query clock is {1} behind what {2} had before: it misses queries")}};
-    // A clock that nobody has any more was that of a cluster that began anew.
+    // A peak that no agent has any longer predates a cluster restart, so also compare with the
+    // current values.
     std::array<std::uint64_t, kClocks> newest{};
     for (const auto& [name, agent] : m_agents) {
         for (std::size_t clockIndex = 0; snapshot.findResponder(name) && clockIndex < kClocks;

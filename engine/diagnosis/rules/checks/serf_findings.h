@@ -15,31 +15,33 @@
 
 namespace swimscope::diagnosis {
 
-/// What Serf's state of an agent lacks that others have: clocks that lag behind, and members that
-/// were made to leave and that it still lists as failed.
+/// Detects Serf agents with outdated state: lagging Lamport clocks, and force-left nodes that an
+/// agent still lists as failed.
 ///
-/// News takes its time, so an agent lacks something only when another had it long enough before
-/// the agent was asked, and the agent lacked it twice in a row.
+/// Gossip takes time, so an agent is reported only if another agent had the update well before the
+/// poll and the agent lacked it in two consecutive polls.
 class SerfFindings {
 public:
     void handleView(const poller::MemberView& view, const apps::SerfPushPull& state);
 
     void find(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
-    /// Some agent lists it as left: its death in the tables is an operator's will.
+    /// Returns true if some agent lists `node` as left, so its dead entry in memberlist is intended
+    /// by an operator.
     bool wasForcedToLeave(std::string_view node) const;
 
 private:
-    /// Serf's Lamport clocks: of members, user events and queries.
+    /// Number of Serf Lamport clocks: member, user event and query.
     static constexpr std::size_t kClocks = 3;
-    /// The furthest that a clock was anywhere, since when, in which answer it was last seen, and
-    /// who showed it first.
+    /// The highest value of a clock on any agent: when it was reached, the number of the last
+    /// response that showed it, and the first agent to report it.
     struct ClockPeak {
         base::Instant since{};
         std::uint64_t seen = 0;
         std::uint64_t clock = 0;
         std::string agent;
     };
-    /// How far behind the furthest clock an agent was when it was asked, and where its own was.
+    /// How far an agent's clock was behind the highest value at the time of the poll, and its own
+    /// value.
     struct Lag {
         std::uint64_t ticks = 0;
         std::uint64_t clock = 0;
@@ -49,11 +51,11 @@ private:
     struct Agent {
         base::Instant polledAt{};
         std::size_t views = 0;
-        /// In its last answer and in the one before.
+        /// The lags in the latest and in the previous response.
         std::array<Lag, kClocks> lags;
         std::array<Lag, kClocks> previousLags;
-        /// Members by when they were first seen so: left; and known to Serf, not left, and not
-        /// alive in the same answer's table.
+        /// When each member was first seen as left or as failed. Failed means known to Serf, not
+        /// left, and not live in the agent's member list.
         FirstSeenMap left;
         FirstSeenMap failed;
     };
@@ -63,16 +65,16 @@ private:
     void findStaleMembers(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
     void findStaleFailed(const ClusterSnapshot& snapshot, const std::string& node,
                          std::vector<Finding>& out) const;
-    /// Made to leave, and not yet forgotten by memberlist below Serf.
+    /// Reports a force-left node that memberlist has not reaped yet.
     void findUnreaped(const ClusterSnapshot& snapshot, std::size_t member,
                       std::vector<Finding>& out) const;
     std::vector<std::string> agentsListingLeft(const ClusterSnapshot& snapshot,
                                                const std::string& node) const;
 
     std::map<std::string, Agent, std::less<>> m_agents;
-    /// Answers so far, of all agents.
+    /// Total number of responses from all agents.
     std::uint64_t m_responseCount = 0;
-    /// In order of time and of clocks.
+    /// For each clock, its peaks in ascending order of time and value.
     std::array<std::deque<ClockPeak>, kClocks> m_peaks;
 };
 

@@ -15,35 +15,36 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Below three members nobody differs from the others.
+/// A majority requires at least three nodes.
 constexpr std::size_t kMinGroupSize = 3;
-/// A member probes seldom when its rate is below this part of the others' median, and then until it
-/// is above that one.
+/// A node counts as slow when its probe rate falls below the first fraction of the median, until it
+/// rises above the second.
 constexpr double kSlowRateEnter = 0.6;
 constexpr double kSlowRateExit = 0.75;
-/// Pulses before its rate is compared, and those that it is read from: where probes are rarer than
-/// pulses, and some are for others (protocol.md 5.3), fewer tell nothing.
+/// Minimum and maximum number of reverse probes used to estimate a probe rate. Fewer are
+/// unreliable, because a node may probe less often than it is sampled and also pings on behalf of
+/// peers (protocol.md 5.3).
 constexpr std::size_t kMinRateSamples = 5;
 constexpr std::size_t kMaxRateSamples = 24;
-/// So many probes of whoever probes as the others do belong to a comparison.
+/// The sampled period must cover at least this many probes at the median rate.
 constexpr double kMinExpectedProbes = 12;
 
-/// Probes of a second in the profiles that probe most often, and a little for chance: whoever pings
-/// more often does it for others.
+/// Probes per second in the fastest profiles, plus a margin. A higher rate includes indirect pings
+/// for peers.
 constexpr double kMaxProbeRate = 1.15;
 
-/// One of so many may be ill while rates are compared.
+/// Rates are compared only if at most one in this many nodes is unhealthy.
 constexpr std::size_t kUnhealthyRatio = 8;
 
-/// Members by what they have, where nearly all (two thirds) have the same.
+/// The value of a setting that at least two thirds of the nodes share.
 struct Majority {
     std::string value;
     std::size_t size = 0;
-    /// What the others have instead, and who they are.
+    /// The remaining nodes, grouped by their value.
     std::map<std::string, std::vector<std::string>> outliers;
 };
 
-/// Enough are compared, and so many of them are alike that the others are odd.
+/// Returns true if `alike` is at least two thirds of `all` and the group is large enough.
 bool isMajority(std::size_t alike, std::size_t all) {
     return all >= kMinGroupSize && 3 * alike >= 2 * all;
 }
@@ -79,20 +80,21 @@ Phrase formatPeerCount(std::size_t count) {
     return counted(count, "{0} other member", "{0} other members");
 }
 
-/// Speaks the same and takes at least as much: no difference that anybody could notice.
+/// Returns true if `other` uses the same versions as `typical` and accepts at least the same
+/// ranges.
 bool isCompatibleSuperset(base::BytesView other, base::BytesView typical) {
     return other.size() >= 6 && typical.size() >= 6 && other[2] == typical[2] &&
            other[5] == typical[5] && other[0] <= typical[0] && other[1] >= typical[1] &&
            other[3] <= typical[3] && other[4] >= typical[4];
 }
 
-/// What our own nodes do is no fault of the cluster's.
+/// Returns true for a Swimscope node, whose settings are not a fault of the cluster.
 bool isSwimscopeNode(const ClusterSnapshot& snapshot, const std::string& name) {
     const auto member = snapshot.matrix().findMember(name);
     return member && snapshot.status(*member).isSwimscope();
 }
 
-/// It does not hold most others alive.
+/// Returns true if the observer reports at most half of its members alive.
 bool hasLostMostPeers(const ClusterSnapshot& snapshot, std::size_t responder) {
     const auto& rows = snapshot.view(responder).rows;
     const auto alive = std::count_if(rows.begin(), rows.end(), [](const poller::ViewRow& row) {
@@ -101,8 +103,8 @@ bool hasLostMostPeers(const ClusterSnapshot& snapshot, std::size_t responder) {
     return 2 * static_cast<std::size_t>(alive) <= rows.size();
 }
 
-/// Whoever fails to reach somebody probes more seldom for a while (protocol.md 5.2) and has others
-/// ping for it, and somebody fails to reach this one, or the other way round.
+/// Returns true if the node has trouble reaching peers or being reached. Failed probes slow a
+/// node's probing (protocol.md 5.2) and cause indirect pings, which distorts the rates.
 bool isUnhealthy(const ClusterSnapshot& snapshot, std::size_t member) {
     const MemberStatus& status = snapshot.status(member);
     const Reachability* reach = snapshot.reachability().find(status.name());
@@ -116,7 +118,8 @@ bool isUnhealthy(const ClusterSnapshot& snapshot, std::size_t member) {
 }  // namespace
 
 TimingProfile classifyProfile(base::Duration probeTimeout) {
-    // Between the profiles' 200 ms, 500 ms and 3 s, with room for the way of the nack.
+    // The thresholds lie between the profiles' 200 ms, 500 ms and 3 s, with a margin for the nack's
+    // transit time.
     if (probeTimeout < 400ms) {
         return TimingProfile::Local;
     }
@@ -251,8 +254,8 @@ void SettingFindings::checkProbeRate(const ClusterSnapshot& snapshot, std::vecto
     }
     const auto middle = rates.begin() + static_cast<std::ptrdiff_t>(rates.size() / 2);
     std::nth_element(rates.begin(), middle, rates.end());
-    // Where many are ill, all probe more seldom and ping for each other, and a rate tells nothing
-    // of a setting.
+    // With many unhealthy nodes, all nodes slow down and ping for each other, so rates do not
+    // reflect settings.
     const bool ratesAreReliable = !linksFail &&
                                   kUnhealthyRatio * unhealthy.size() <= snapshot.memberCount() &&
                                   *middle <= kMaxProbeRate;
@@ -261,7 +264,7 @@ void SettingFindings::checkProbeRate(const ClusterSnapshot& snapshot, std::vecto
         const double limit = (timing.probesSlowly ? kSlowRateExit : kSlowRateEnter) * *middle;
         const bool slow = all && all->perSecond() < limit &&
                           *middle * base::toSeconds(all->period) >= kMinExpectedProbes;
-        // What was told before holds while nothing new can be told.
+        // Keep an existing finding while the rates are unreliable, but do not start a new one.
         timing.probesSlowly =
             slow && (timing.probesSlowly || (ratesAreReliable && !unhealthy.contains(name)));
         if (!timing.probesSlowly || isSwimscopeNode(snapshot, name)) {
@@ -356,7 +359,8 @@ void SettingFindings::checkKeys(const ClusterSnapshot& snapshot, std::vector<Fin
     FindingBuilder finding(CauseCode::KeyMismatch,
                            isolated.empty() ? Severity::Info : Severity::Critical, "key");
     if (isolated.empty()) {
-        // Who keeps a key ring puts the newest key first, and most have followed by then.
+        // A keyring lists the newest key first, so a majority on the first key indicates a
+        // rotation.
         const Phrase majorityText = formatPeerCount(byKey[typical].size());
         finding
             .text(typical == 0 && byKey[typical].size() > behind.size()

@@ -12,14 +12,14 @@
 
 namespace swimscope::diagnosis {
 
-/// memberlist's profiles, told apart by the probe timeout (protocol.md 5.1).
+/// memberlist's default configurations, distinguished by their probe timeout (protocol.md 5.1).
 enum class TimingProfile : std::uint8_t { Local, Lan, Wan };
 TimingProfile classifyProfile(base::Duration probeTimeout);
-/// "local", "LAN", "WAN".
+/// Returns "local", "LAN" or "WAN".
 const char* profileName(TimingProfile profile);
 
-/// Settings read off what members do: timing from nacks and pulses, encryption from answers,
-/// versions from tables. A member that differs from nearly all others is a finding.
+/// Infers node settings from behavior and reports nodes that differ from the majority. Timing comes
+/// from nacks and reverse probes, encryption from responses, and versions from member lists.
 class SettingFindings {
 public:
     void handleLinkProbe(const poller::LinkProbed& probe);
@@ -27,31 +27,33 @@ public:
 
     void find(const ClusterSnapshot& snapshot, std::vector<Finding>& out);
 
-    /// The shortest that its nacks took; nothing before two of them.
+    /// Estimates the node's probe timeout as its shortest nack delay. Returns nullopt until two
+    /// nacks have been seen.
     std::optional<base::Duration> probeTimeout(std::string_view node) const;
 
 private:
     struct Timing {
         base::Duration probeTimeout = base::Duration::max();
         std::size_t nacks = 0;
-        /// Between its last pulses, the oldest first.
+        /// Probe counts between the most recent reverse probes, oldest first.
         std::deque<poller::ProbeCount> probeCounts;
-        /// It probes more seldom than the others; it takes more to cease than to begin.
+        /// True if the node probes less often than its peers. Updated with hysteresis.
         bool probesSlowly = false;
 
-        /// All of them; nothing before there are enough.
+        /// Returns the sum of the probe counts, or nullopt if there are too few samples.
         std::optional<poller::ProbeCount> total() const;
     };
 
     void checkTiming(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
     void checkProbeRate(const ClusterSnapshot& snapshot, std::vector<Finding>& out);
     void checkEncryption(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
-    /// During a change of keys one that did not learn the new one reads nobody any more.
+    /// Reports nodes that use a different key. A node that misses a key rotation cannot decrypt its
+    /// peers' messages.
     void checkKeys(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
     void checkVersions(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
 
     std::map<std::string, Timing, std::less<>> m_timings;
-    /// Pairs that did not reach each other when they were last asked, and how often in a row.
+    /// Number of consecutive failures for each link whose last probe failed.
     std::map<std::pair<std::string, std::string>, std::uint32_t> m_linkFailures;
 };
 

@@ -13,7 +13,8 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Where min, max and current of the protocol and of the delegate stand in the six bytes.
+/// Describes the protocol or the delegate protocol, with the offset of its min, max and current
+/// values in the six version bytes.
 struct Kind {
     const char* name;
     std::size_t offset;
@@ -28,7 +29,7 @@ constexpr Kind kKinds[] = {
 
 struct NodeVersions {
     std::string_view name;
-    /// min, max, current; zeros where it announces none.
+    /// Min, max and current for each protocol. All zero if the node announces no versions.
     std::array<std::uint8_t, 6> versions{};
     bool complete = false;
     bool alive = false;
@@ -73,7 +74,7 @@ bool contains(const Range& range, std::uint8_t version) {
     return range.lowest <= version && version <= range.highest;
 }
 
-/// All speak what all take.
+/// Returns true if every node's current version is in the range that all nodes accept.
 bool areCompatible(const std::vector<NodeVersions>& all, const Kind& kind) {
     const Range range = commonRange(all, kind);
     return std::all_of(all.begin(), all.end(), [&](const NodeVersions& node) {
@@ -81,13 +82,13 @@ bool areCompatible(const std::vector<NodeVersions>& all, const Kind& kind) {
     });
 }
 
-/// Whoever speaks outside the range, and whoever sets the ends that they miss.
+/// The nodes whose version is outside the common range, and the nodes that set the violated bounds.
 struct Conflict {
     std::vector<const NodeVersions*> outside;
     std::vector<const NodeVersions*> narrowing;
 };
 
-/// Where nobody's range holds what all speak, the usual range is the measure.
+/// Returns the nodes outside the most common range. Used if the ranges have no overlap.
 std::vector<const NodeVersions*> findOutliers(const std::vector<NodeVersions>& all,
                                               const Kind& kind) {
     const auto rangeOf = [&kind](const NodeVersions& node) {
@@ -141,7 +142,8 @@ Conflict findConflict(const std::vector<NodeVersions>& all, const Kind& kind, co
     return conflict;
 }
 
-/// The culprits, told unless they are those told before.
+/// Returns the culprits of a version conflict, and reports them unless they equal
+/// `alreadyReported`.
 std::vector<std::string> reportConflict(const std::vector<NodeVersions>& all, const Kind& kind,
                                         const std::vector<std::string>& alreadyReported,
                                         std::vector<Finding>& out) {
@@ -150,7 +152,7 @@ std::vector<std::string> reportConflict(const std::vector<NodeVersions>& all, co
     if (incompatible.empty()) {
         return {};
     }
-    // Whoever is fewer is the odd one: those outside the range, or those who make it so narrow.
+    // Blame the smaller group: the nodes outside the range, or the nodes that narrow it.
     const bool narrowed = !narrowing.empty() && narrowing.size() < incompatible.size();
     const auto& culprits = narrowed ? narrowing : incompatible;
     std::vector<std::string> names;
@@ -202,7 +204,8 @@ VersionGroups groupByVersions(const ClusterSnapshot& snapshot) {
 }
 
 void findVersionConflicts(const ClusterSnapshot& snapshot, std::vector<Finding>& out) {
-    // One of each kind shows whether all can speak to all; only the living make the range narrow.
+    // One sample per set of versions is enough to check compatibility. Only alive nodes narrow the
+    // range.
     std::vector<NodeVersions> kinds;
     for (const std::size_t member : snapshot.memberIndex().versionSamples) {
         kinds.push_back(readVersions(snapshot, member));

@@ -7,12 +7,11 @@
 
 namespace swimscope::diagnosis {
 
-/// Version ranges that do not meet: memberlist checks them over all members, the dead ones too,
-/// before every table exchange, and one misfit refuses them all (protocol.md 4.9). Names the
-/// culprit: the fewest members whose going would let the exchanges pass.
+/// Reports incompatible version ranges. memberlist checks the versions of all members, including
+/// dead ones, before every push/pull, so one incompatible member blocks all of them (protocol.md
+/// 4.9). The culprits are the fewest members whose removal resolves the conflict.
 void findVersionConflicts(const ClusterSnapshot& snapshot, std::vector<Finding>& out);
-/// Members that announce the same version bytes, the dead ones too. What our own nodes speak is no
-/// fault of the cluster's.
+/// Members grouped by their version bytes, including dead members and excluding Swimscope nodes.
 using VersionGroups = std::vector<std::vector<std::size_t>>;
 VersionGroups groupByVersions(const ClusterSnapshot& snapshot);
 

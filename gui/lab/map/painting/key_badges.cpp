@@ -17,19 +17,20 @@ enum class BadgeDetail { None, PrimaryOnly, All };
 double badgeSize() {
     return std::round(QFontMetricsF(typeFont(TypeRole::TinyStrong)).capHeight()) + 4;
 }
-/// From one mark to the next.
+/// Returns the distance between the centers of adjacent badges.
 double badgeSpacing() {
     return badgeSize() + 1;
 }
 
-/// From a node to its first mark: beyond the rings around who is chosen, where that much is free.
+/// Returns the distance from a node's center to its first badge. It clears the selection rings if
+/// there is enough space.
 double firstBadgeOffset(const MapScene& scene) {
     const double gap = scene.isRing() ? std::clamp(scene.pitch() / 4, 8.0, 18.0) : 3;
     return scene.radius() + gap + badgeSize() / 2;
 }
 
-/// In a ring marks stand on the way to its centre, where neighbours come closer; in a grid they
-/// stand to the right.
+/// Returns true if that many badges fit. In a ring they extend toward the center, where neighbors
+/// converge. In a grid they extend to the right.
 bool badgesFit(const MapScene& scene, std::size_t badges) {
     const double last = firstBadgeOffset(scene) + static_cast<double>(badges - 1) * badgeSpacing();
     if (!scene.isRing()) {

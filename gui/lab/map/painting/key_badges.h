@@ -6,12 +6,13 @@
 
 namespace swimscope::gui {
 
-/// There are keys to tell apart: a node has another one than the cluster began with.
+/// Returns true if any node has an encryption key other than the cluster's initial key.
 bool hasMultipleKeys(const sim::LabFrame& frame);
-/// Beside each node the numbers of the keys that it reads, the one that it writes with filled.
-/// Where they have no room, that one alone; where it has none, nothing.
+/// Paints a numbered badge beside each node for every key in its keyring, with the primary key
+/// filled. If space is short, paints only the primary key or nothing.
 void paintKeyBadges(QPainter& painter, const MapScene& scene);
-/// What the marks mean, from `corner` down; returns where the next line has room.
+/// Paints the legend for key badges starting at `corner`. Returns the y coordinate of the next free
+/// line.
 double paintKeyLegend(QPainter& painter, const MapScene& scene, const QPointF& corner);
 
 }  // namespace swimscope::gui

@@ -17,7 +17,7 @@ namespace {
 constexpr int kMaxLabels = 400;
 constexpr double kMaxNameWidth = 150;
 constexpr double kGap = 9;
-/// Beyond the disc of a selected node.
+/// Label offset that clears the disc around a selected node.
 constexpr double kRingedGap = 19;
 
 struct NodeLabelText {
@@ -37,7 +37,7 @@ NodeLabelText makeLabelText(const MapScene& scene, int node) {
     return label;
 }
 
-/// The most important first.
+/// Returns the priority of a node's label. Lower values are placed first.
 int labelPriority(const MapScene& scene, int node, const NodeStyle& style) {
     if (scene.hostAt(node) == scene.model.current() || node == scene.hovered) {
         return 0;
@@ -57,7 +57,8 @@ QFont nameFont(const MapScene& scene, int node) {
     return typeFont(strong ? TypeRole::SmallStrong : TypeRole::Small);
 }
 
-/// Of the words and not of the font: Chinese letters are higher, and come from another one.
+/// Measures the text itself rather than using the font height, because Chinese glyphs come from a
+/// taller fallback font.
 QSizeF measureLabel(const QString& label, const QFont& font) {
     return QFontMetricsF(font).size(Qt::TextSingleLine, label);
 }
@@ -75,7 +76,8 @@ QSizeF measureLabel(const MapScene& scene, int node, bool inOneLine) {
                : QSizeF(std::max(name.width(), note.width()) + 2, name.height() + note.height());
 }
 
-/// Outside the ring, pushed out by as much as the box takes up in that direction.
+/// Returns a label box just outside the ring, offset radially by the box's own extent in that
+/// direction.
 QRectF boxBesideRing(const MapScene& scene, int node, const QSizeF& size) {
     const QPointF center = scene.view.toView(scene.layout.center());
     const QPointF at = scene.at(node);

@@ -10,13 +10,14 @@ class QPainter;
 
 namespace swimscope::gui {
 
-/// The names beside the nodes, thinned out until none covers another: who is in doubt goes first.
+/// Lays out and paints node labels, dropping those that would overlap. Selected and suspect nodes
+/// have priority.
 class MapLabels {
 public:
     void layOut(const MapScene& scene, const std::vector<NodeStyle>& styles);
-    /// Those that stay as they are until somebody changes.
+    /// Paints the labels that change only when a node changes state.
     void paintStatic(QPainter& painter, const MapScene& scene) const;
-    /// Those whose words change with time.
+    /// Paints the labels that contain a countdown and change with every frame.
     void paintDynamic(QPainter& painter, const MapScene& scene) const;
     std::size_t count() const { return m_placed.size(); }
     bool has(int node) const;
@@ -32,12 +33,12 @@ private:
     void paintLabel(QPainter& painter, const MapScene& scene, const PlacedLabel& placed) const;
 
     std::vector<PlacedLabel> m_placed;
-    /// Name and note stand beside each other where lines are too near.
+    /// True if the name and note share one line because the nodes are too close for two.
     bool m_inOneLine = false;
 };
 
-/// A name with its words on a plate of its own, beside the node, wherever there is room: for one
-/// among thousands.
+/// Paints one node's label in a framed box beside it. Used for a selected or hovered node that has
+/// no regular label.
 void paintCallout(QPainter& painter, const MapScene& scene, int node);
 
 }  // namespace swimscope::gui

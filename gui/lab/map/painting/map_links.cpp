@@ -13,10 +13,10 @@ namespace swimscope::gui {
 
 namespace {
 
-/// More of them are a net that hides the nodes; the corner counts them then.
+/// More cut links than this would hide the nodes, so only their count is shown in the corner.
 constexpr std::size_t kMaxDrawnCuts = 120;
 constexpr double kCrossPosition = 0.5;
-/// One way: near whoever hears nothing.
+/// A one-way cut is marked close to the node that no longer receives.
 constexpr double kOneWayPosition = 0.8;
 constexpr double kArm = 4;
 
@@ -37,7 +37,7 @@ void paintCut(QPainter& painter, const MapChord& chord, bool oneWay) {
     painter.drawLine(at - across * kArm, at + across * kArm);
     painter.setPen(QPen(theme().error, 2, Qt::SolidLine, Qt::RoundCap));
     if (oneWay) {
-        // What comes along ends at a wall.
+        // Draw an arrowhead that stops at a bar.
         painter.drawLine(at - across * (kArm + 2), at + across * (kArm + 2));
         painter.drawLine(at - along * 3, at - along * 9 + across * kArm);
         painter.drawLine(at - along * 3, at - along * 9 - across * kArm);

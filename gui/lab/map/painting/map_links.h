@@ -6,8 +6,8 @@ class QPainter;
 
 namespace swimscope::gui {
 
-/// What lies between the nodes and keeps messages from passing: cuts as broken ways with a cross,
-/// the sides of a partition as grounds around the nodes of a ring.
+/// These functions paint network faults: partition groups as colored discs behind the nodes of a
+/// ring, and cut links as dashed lines with a cross.
 void paintPartitionGroups(QPainter& painter, const MapScene& scene);
 void paintCuts(QPainter& painter, const MapScene& scene);
 

@@ -15,9 +15,10 @@ namespace {
 constexpr double kBend = 0.38;
 constexpr double kTail = 0.28;
 constexpr double kHitRadius = 10;
-/// Whole ways are drawn while they can be told apart; each costs as much as fifty glyphs.
+/// Full paths are drawn only up to this many messages. More are unreadable, and each costs as much
+/// as fifty glyphs.
 constexpr std::size_t kMaxFullPaths = 24;
-/// Above that, tails are plain lines.
+/// With more messages than this, tails are drawn as plain lines.
 constexpr std::size_t kMaxSmoothTails = 120;
 constexpr int kPathSegments = 12;
 constexpr int kTailSegments = 4;
@@ -36,7 +37,7 @@ void drawChordRange(QPainter& painter, const MapChord& chord, double from, doubl
     painter.drawPolyline(points.data(), segments + 1);
 }
 
-/// Where a message was lost.
+/// Paints the cross that marks where a message was lost.
 void paintCross(QPainter& painter, const QPointF& at, double size, double opacity) {
     const double arm = 4.5 * size;
     painter.setPen(QPen(faded(theme().error, opacity), 2 * size, Qt::SolidLine, Qt::RoundCap));
@@ -60,7 +61,7 @@ MapChord makeChord(const MapScene& scene, int from, int to) {
     const QPointF middle = (chord.from + chord.to) / 2;
     chord.control = middle;
     if (scene.isRing()) {
-        // A quadratic curve goes half as far out as its control point.
+        // A quadratic Bezier curve deviates half as far as its control point.
         chord.control += (scene.view.toView(scene.layout.center()) - middle) * kBend;
     }
     const double gap = scene.radius() + 2;

@@ -9,25 +9,25 @@
 
 namespace swimscope::gui {
 
-/// The way of a message: bent towards the middle of a ring, straight in a grid, from rim to rim of
-/// the two nodes.
+/// Path of a message between the edges of two nodes. It curves toward the center in a ring and is
+/// straight in a grid.
 struct MapChord {
     QPointF from;
     QPointF control;
     QPointF to;
 
     QPointF at(double fraction) const;
-    /// Of flight there, in radians.
+    /// Returns the direction of travel at the given fraction of the path, in radians.
     double angleAt(double fraction) const;
 };
 
 MapChord makeChord(const MapScene& scene, int from, int to);
 
-/// Ways, tails and glyphs of all flights.
+/// Paints the path, tail and glyph of every message in flight.
 void paintMessages(QPainter& painter, const MapScene& scene, MapSprites& stamps,
                    const std::vector<VisibleFlight>& flights);
 
-/// The flight under the pointer, nullptr for none.
+/// Returns the message at the given widget position, or nullptr.
 const VisibleFlight* flightAt(const MapScene& scene, const std::vector<VisibleFlight>& flights,
                               const QPointF& pixel);
 

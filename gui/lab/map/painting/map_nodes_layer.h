@@ -9,18 +9,19 @@
 
 namespace swimscope::gui {
 
-/// All nodes as one picture that is kept. Of a grid only the cells of nodes that look otherwise are
-/// painted anew; a ring is small enough to be painted as a whole, with its labels.
+/// Cached pixmap of all nodes. In a grid, only the cells of changed nodes are repainted. A ring is
+/// small enough to be repainted completely, including its labels.
 class MapNodesLayer {
 public:
-    /// Something is different that looks do not tell: names, theme, language.
+    /// Forces a full repaint after a change that node styles do not reflect, such as names, theme
+    /// or language.
     void invalidate() { m_invalid = true; }
-    /// Brings the picture up to the scene; how many nodes were painted.
+    /// Updates the pixmap to match the scene. Returns the number of nodes painted.
     int sync(const MapScene& scene, MapSprites& sprites);
-    /// Nodes whose shape was another one before the last sync.
+    /// Returns the nodes whose shape changed in the last sync().
     const std::vector<int>& changedNodes() const { return m_changedNodes; }
     const QPixmap& pixmap() const { return m_pixmap; }
-    /// What the pixmap shows since the last sync(), as shapes.
+    /// Paints the content of the last sync() directly with `painter`, for vector output.
     void paint(QPainter& painter, const MapScene& scene, MapSprites& sprites) const;
     const MapLabels& labels() const { return m_labels; }
     const std::vector<NodeStyle>& styles() const { return m_styles; }

@@ -31,7 +31,7 @@ double remainingFraction(base::Instant from, base::Instant to, base::Instant now
     return total <= 0 ? 0 : std::clamp(base::toMilliseconds(to - now) / total, 0.0, 1.0);
 }
 
-/// With nothing that moves, clocks go once a second.
+/// Returns the time used for timers, rounded down to whole seconds with reduced motion.
 base::Instant clockTime(const MapScene& scene) {
     const base::Instant now = scene.model.frame().now;
     return reducedMotion() ? std::chrono::floor<std::chrono::seconds>(now) : now;

@@ -9,16 +9,16 @@
 
 namespace swimscope::gui {
 
-/// What moves by itself around the nodes: timers, countdowns, who is chosen.
+/// Paints the probe timer arcs and suspicion countdowns around the nodes.
 void paintTimers(QPainter& painter, const MapScene& scene, MapSprites& sprites);
-/// Who has heard the news that is followed.
+/// Highlights the nodes that have received the tracked gossip message.
 void paintInformedNodes(QPainter& painter, const MapScene& scene);
 void paintSelection(QPainter& painter, const MapScene& scene, const MapLabels& labels);
-/// What the corners say: who heard the doubt, what is in force on the links, how many messages are
-/// not drawn, why this shape.
+/// Paints the corner captions: suspicion counts, active link faults, the number of undrawn messages
+/// and the layout note.
 void paintCorners(QPainter& painter, const MapScene& scene, std::size_t omittedMessages,
                   const QString& note);
-/// A box or a lasso that is being drawn.
+/// Paints the selection rectangle during a drag.
 void paintRubberBand(QPainter& painter, const QRectF& box);
 void paintLasso(QPainter& painter, const QPolygonF& lasso, const QString& text);
 

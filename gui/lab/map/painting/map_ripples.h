@@ -8,16 +8,16 @@ class QPainter;
 
 namespace swimscope::gui {
 
-/// A ring that grows and fades around a node whose state has changed, so that an eye finds it.
+/// Animates an expanding, fading ring around each node that changes state, to draw attention to it.
 class MapRipples {
 public:
-    /// Milliseconds of real time.
+    /// Duration of a ripple in wall-clock milliseconds.
     static constexpr double kDurationMs = 400;
-    /// When more change at once, nobody could follow.
+    /// Maximum number of simultaneous ripples. More would be impossible to follow.
     static constexpr std::size_t kMaxRipples = 60;
 
-    /// From here on by the truth or by what `viewpoint` believes; false when that is another way of
-    /// looking than before.
+    /// Records whether the map shows actual states and which node is the viewpoint. Returns false
+    /// if either has changed.
     bool setViewpoint(bool showActualState, sim::HostId viewpoint);
     void add(const std::vector<int>& nodes, double wallMs);
     void clear() { m_ripples.clear(); }

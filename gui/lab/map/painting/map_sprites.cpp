@@ -13,14 +13,15 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Below this a shape is a dab of colour: outlines would eat it up.
+/// Below this radius, simplified shapes are drawn because outlines would hide the fill color.
 constexpr double kMinGlyphRadius = 3.2;
-/// Below that not even a round dot is one.
+/// Below this radius, alive nodes are drawn as squares because a circle would not look round.
 constexpr double kMinRoundRadius = 1.6;
 constexpr double kArcOffset = 5.5;
 constexpr double kMessageSide = 18;
 
-/// The shapes of a few pixels: still a dot, a triangle, a cross, a hollow square, a ring.
+/// Paints a simplified state shape for nodes only a few pixels wide: a dot, triangle, cross, hollow
+/// square or ring.
 void paintTinyShape(QPainter& painter, const QPointF& c, double r, NodeStyle::Shape shape) {
     const Theme& t = theme();
     painter.setPen(Qt::NoPen);
@@ -175,7 +176,8 @@ double MapSprites::spriteSize(const NodeStyle& style) const {
     return m_round ? 2 * m_radius + (style.selected ? 30 : 12) : m_cell;
 }
 
-/// Selected ones of a ring have a disc around them, those of a grid a lit cell.
+/// Paints a node with its background. A selected node gets a disc in a ring and a highlighted cell
+/// in a grid.
 void MapSprites::paintNodeSprite(QPainter& painter, const QRectF& area,
                                  const NodeStyle& style) const {
     painter.setRenderHint(QPainter::Antialiasing);
@@ -189,7 +191,7 @@ void MapSprites::paintNodeSprite(QPainter& painter, const QRectF& area,
             painter.drawRect(area.adjusted(0.5, 0.5, -0.5, -0.5));
         }
     } else if (m_round && m_radius > 4) {
-        // Lines pass behind.
+        // Paint a background disc so that lines appear to pass behind the node.
         painter.setPen(Qt::NoPen);
         painter.setBrush(theme().surface);
         painter.drawEllipse(center, m_radius + 2, m_radius + 2);
@@ -272,7 +274,7 @@ void MapSprites::paintArc(QPainter& painter, const QPointF& center, double fract
     painter.setPen(QPen(theme().grid, 1.6));
     painter.drawEllipse(center, reach, reach);
     painter.setPen(QPen(theme().control, 1.6, Qt::SolidLine, Qt::FlatCap));
-    // What is left ends at noon, and its beginning moves on clockwise.
+    // The remaining arc ends at 12 o'clock, and its start advances clockwise.
     painter.drawArc(QRectF(center - QPointF(reach, reach), QSizeF(2 * reach, 2 * reach)), 16 * 90,
                     qRound(16 * 360 * fraction));
 }

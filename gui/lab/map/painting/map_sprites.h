@@ -9,29 +9,30 @@
 
 namespace swimscope::gui {
 
-/// One node as a picture: painting a shape once and copying it is what lets ten thousand of them be
-/// drawn in a frame. Also of messages by direction and of timer arcs by their share.
+/// Cache of pre-rendered pixmaps for nodes, messages (per direction) and timer arcs (per fraction).
+/// Copying pixmaps is fast enough to draw ten thousand nodes per frame.
 class MapSprites {
 public:
     static constexpr int kDirections = 32;
     static constexpr int kArcSteps = 60;
 
-    /// Forgets all when the size, the device's pixels or the theme are others.
+    /// Clears the cache if the node size, device pixel ratio or theme has changed.
     void prepare(double radius, double cell, double devicePixelRatio, bool round);
-    /// Theme or zoom have changed.
+    /// Clears the cache. Call this when the theme or zoom changes.
     void clear();
 
     const QPixmap& node(const NodeStyle& style);
-    /// `angle` in radians.
+    /// Returns the sprite for a message moving in direction `angle`, in radians.
     const QPixmap& message(MessageStyle style, double angle, double size);
-    /// A timer ring of which `share` is left, from 0 to 1.
+    /// Returns the sprite for a timer arc with the given remaining fraction (0 to 1).
     const QPixmap& arc(double fraction);
-    /// The stamp around `centre`; the shape itself where a picture is made of shapes.
+    /// Draws the node's sprite at `center`. On a vector device, paints the shapes directly instead.
     void drawNode(QPainter& painter, const QPointF& center, const NodeStyle& style);
     void drawMessage(QPainter& painter, const QPointF& center, MessageStyle style, double angle,
                      double size);
     void drawArc(QPainter& painter, const QPointF& center, double fraction);
-    /// Around `centre`, on whole pixels, where copying is cheapest and nothing is blurred.
+    /// Returns the sprite's rectangle around `center`, aligned to device pixels so that copying is
+    /// fast and sharp.
     QRectF targetRect(const QPointF& center, const QPixmap& sprite) const;
     void draw(QPainter& painter, const QPointF& center, const QPixmap& sprite) const;
 
@@ -52,9 +53,9 @@ private:
     QHash<int, QPixmap> m_arcs;
 };
 
-/// The picture keeps shapes, as SVG does, and not pixels.
+/// Returns true if the painter produces vector output (SVG) rather than pixels.
 bool isVectorPainter(const QPainter& painter);
-/// The shape alone, around the centre, with its mark and its pip.
+/// Paints a node's shape with its fault mark and pip, without any selection background.
 void paintNode(QPainter& painter, const QPointF& center, double radius, const NodeStyle& style);
 
 }  // namespace swimscope::gui

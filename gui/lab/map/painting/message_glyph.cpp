@@ -33,7 +33,8 @@ void paintRing(QPainter& painter, const QColor& color, bool dot) {
     }
 }
 
-/// Filled, with an edge in the colour of the ground, so that it stands out from lines.
+/// Paints a filled shape with an outline in the background color, so that it stands out from lines
+/// behind it.
 void paintFilled(QPainter& painter, const QPolygonF& shape, const QColor& color) {
     painter.setPen(QPen(theme().surface, 2.4, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     painter.setBrush(Qt::NoBrush);

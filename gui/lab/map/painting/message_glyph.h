@@ -10,16 +10,17 @@ class QPainter;
 
 namespace swimscope::gui {
 
-/// What a message is drawn as: one shape and one colour each.
+/// Visual category of a message. Each category has its own shape and color.
 enum class MessageStyle { Ping, Ack, Indirect, Nack, Gossip, PushPull, Opaque, Count };
 
 MessageStyle messageStyle(sim::MessageKind kind);
 QColor messageColor(MessageStyle style);
-/// The word of the legend, translated.
+/// Returns the translated legend label for a message style.
 QString messageStyleName(MessageStyle style);
-/// The kind of one message, more exactly: "news of a suspicion".
+/// Returns the translated name of a message kind, which is more specific than its legend label.
 QString messageKindLabel(sim::MessageKind kind);
-/// Flying towards `angle` (radians, 0 to the right), about 11 pixels wide at a size of 1.
+/// Paints a message glyph pointing in direction `angle` (radians, 0 is right). The glyph is about
+/// 11 pixels wide at size 1.
 void paintMessage(QPainter& painter, const QPointF& center, MessageStyle style, double angle,
                   double size = 1);
 

@@ -53,7 +53,8 @@ TEST(Envelope, RejectsTruncatedInput) {
     for (std::size_t size = 0; size < bytes.size(); ++size) {
         refused += decodeEnvelope(base::BytesView(bytes).first(size)) ? 0 : 1;
     }
-    // Cuts that fall between two fields leave a smaller valid message.
+    // Truncation at a field boundary leaves a shorter valid message, so not every prefix is
+    // rejected.
     EXPECT_GT(refused, 20);
 }
 

@@ -6,10 +6,10 @@
 
 #include "engine/apps/serf/msgpack.h"
 
-/// Filters of queries, which we only read.
+/// Test-only encoders for Serf query filters. Production code only decodes them.
 namespace swimscope::apps {
 
-/// The nodes that a query is for: type byte 0 and the names.
+/// Encodes a node filter: type byte 0 followed by the node names.
 inline base::Bytes encodeNodeFilter(const std::vector<std::string>& names) {
     base::Bytes out{0};
     Packer packer(out);
@@ -20,7 +20,7 @@ inline base::Bytes encodeNodeFilter(const std::vector<std::string>& names) {
     return out;
 }
 
-/// A condition on a tag's value: type byte 1, a Go regular expression and the tag.
+/// Encodes a tag filter: type byte 1 followed by a Go regular expression and the tag name.
 inline base::Bytes encodeTagFilter(std::string_view expression, std::string_view tag) {
     base::Bytes out{1};
     Packer packer(out);

@@ -6,7 +6,7 @@
 namespace swimscope::apps {
 namespace {
 
-/// An agent's answer with this payload.
+/// Encodes an agent's query response with the given payload.
 base::Bytes makeQueryResponse(base::Bytes payload) {
     SerfQueryResponse response;
     response.from = "a";

@@ -13,7 +13,7 @@ using namespace std::chrono_literals;
 
 inline const base::Endpoint kQuerySource{base::IpAddress::v4(10, 0, 0, 1), 7946};
 
-/// The dialect alone, with what it was told and what it wanted.
+/// Drives a SerfProtocol without a node and returns its output for each input.
 struct TestAgent {
     SerfProtocol serf;
     base::Instant now{};
@@ -41,7 +41,7 @@ struct TestAgent {
     AppOutput receive(const base::Bytes& message) {
         return handle(swim::MessageReceived{kQuerySource, swim::Via::Packet, message});
     }
-    /// One draw of everything that waits to be gossiped.
+    /// Draws all queued broadcasts once.
     std::vector<base::Bytes> gossip() {
         std::vector<base::Bytes> out;
         serf.broadcasts(/*overhead=*/3, /*limit=*/100'000, out);

@@ -25,8 +25,8 @@ SerfQuery uptimeQuery() {
 class SerfCodec : public ::testing::TestWithParam<const char*> {
 protected:
     base::Bytes vector(const std::string& name) { return serfVectors(GetParam())[name]; }
-    /// Signed numbers above 127 are the one thing that the generations write differently; we write
-    /// them as the older one does.
+    /// The two library versions differ only in how they encode signed integers above 127. Swimscope
+    /// matches the older one.
     bool hasSameEncoding() const { return GetParam() == std::string("v0.2.2"); }
 };
 INSTANTIATE_TEST_SUITE_P(BothGenerations, SerfCodec, ::testing::Values("head", "v0.2.2"),
@@ -115,8 +115,8 @@ TEST_P(SerfCodec, RejectsTruncatedMessages) {
     }
 }
 
-/// The user messages a live agent gossiped, from the peeled packets of a capture file: each message
-/// is 08 and a Serf message, alone or as the last part of a compound.
+/// Returns the Serf messages in a capture of a live agent's decoded UDP packets. Each is a user
+/// message (type 08), sent alone or as the last part of a compound message.
 std::vector<base::Bytes> capturedSerfMessages(const std::string& file) {
     std::vector<base::Bytes> messages;
     const auto contents = vectorFile(file);

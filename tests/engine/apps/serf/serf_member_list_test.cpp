@@ -19,7 +19,7 @@ std::function<bool(std::string_view)> livePredicate(std::vector<std::string> nam
     };
 }
 
-// The states are those of live agents n1 to n5, of which n5 left and n4 was killed.
+// The states were captured from live agents n1 to n5 after n5 left and n4 was killed.
 
 TEST(SerfMemberList, ListsReapedMembers) {
     const SerfPushPull state =
@@ -42,7 +42,7 @@ TEST(SerfMemberList, ForceLeftMemberIsLeft) {
 TEST(SerfMemberList, DetectsStaleLeaveIntent) {
     const SerfPushPull agent = makeSerfState({{"n1", 0}, {"n2", 3}, {"n3", 2}});
     EXPECT_TRUE(hasStaleLeaveIntent(agent, makeSerfState({{"n1", 0}, {"n2", 1}, {"n3", 2}}), "n2"));
-    // It heard of the order, and said that it lives.
+    // The member received the leave intent and refuted it.
     EXPECT_FALSE(
         hasStaleLeaveIntent(agent, makeSerfState({{"n1", 0}, {"n2", 5}, {"n3", 2}}), "n2"));
     EXPECT_FALSE(hasStaleLeaveIntent(agent, makeSerfState({{"n1", 0}}), "n2"));

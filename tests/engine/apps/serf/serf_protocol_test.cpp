@@ -77,7 +77,7 @@ TEST(SerfProtocol, EnforcesUserEventLimit) {
         --maxPayload;
     }
     EXPECT_TRUE(agent.serf.wrapEvent("big", base::Bytes(maxPayload, 'x'), false));
-    // A few bytes are kept for clocks that grow.
+    // userEventSize() reserves a few bytes for larger Lamport times.
     EXPECT_FALSE(agent.serf.wrapEvent("big", base::Bytes(maxPayload + 9, 'x'), false));
     EXPECT_FALSE(agent.serf.wrapEvent("", {}, false));
 }

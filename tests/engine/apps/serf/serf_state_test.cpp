@@ -27,7 +27,7 @@ TEST(SerfProtocol, MergeUpdatesClocksStatusesAndEvents) {
     EXPECT_EQ(filterEvents<UserEvent>(out)[0].name, "deploy");
     EXPECT_TRUE(filterEvents<UserEvent>(out)[0].historical);
     EXPECT_GE(decodeSerfPushPull(agent.serf.localState(false))->ltime, 12u);
-    // Events of a state are not gossiped on.
+    // Events learned from a push/pull state are not rebroadcast.
     for (const auto& message : agent.gossip()) {
         EXPECT_NE(message[0], 3);
     }
@@ -57,7 +57,7 @@ TEST(SerfProtocol, PushPullPropagatesMissedLeave) {
     TestAgent other;
     other.handle(swim::Left{TestAgent::member("x")});
     EXPECT_EQ(other.status("x"), "failed");
-    // However often the two tell each other, the time stays that of the intent.
+    // The status time must stay that of the intent across repeated exchanges.
     for (int round = 0; round < 3; ++round) {
         other.serf.mergeRemoteState(agent.serf.localState(false), /*join=*/false);
         agent.serf.mergeRemoteState(other.serf.localState(false), /*join=*/false);

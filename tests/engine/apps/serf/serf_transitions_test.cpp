@@ -8,7 +8,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// The live agent of the script, played by our own node with the Serf dialect.
+/// Replays a script recorded from a live Serf agent against a node with SerfProtocol.
 class ScriptedAgent {
 public:
     ScriptedAgent() : m_serf(appOptions()), m_node(options(), {}, m_serf, /*seed=*/1) {

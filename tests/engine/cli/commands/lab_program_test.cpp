@@ -24,7 +24,7 @@ struct LabPipe {
     std::array<int, 2> ends{-1, -1};
 };
 
-/// The program on a thread of the test.
+/// Runs the lab program on a separate thread.
 class LabUnderTest {
 public:
     explicit LabUnderTest(LabProgramOptions options) {
@@ -40,7 +40,7 @@ public:
         }
     }
     void sendLine(const std::string& line) { input.write(line + "\n"); }
-    /// True when the output has come to hold the text, within a minute.
+    /// Waits up to a minute for the output to contain `text`.
     bool awaitOutput(const std::string& text) {
         const auto end = std::chrono::steady_clock::now() + std::chrono::minutes(1);
         while (m_printed.find(text) == std::string::npos) {

@@ -29,7 +29,7 @@ struct Pipe {
     void write(const std::string& text) const {
         EXPECT_EQ(::write(ends[1], text.data(), text.size()), static_cast<ssize_t>(text.size()));
     }
-    /// For more than the pipe holds: the reader takes it meanwhile.
+    /// Writes more than the pipe's capacity, blocking while the program reads.
     void writeAll(std::string_view text) const {
         while (!text.empty()) {
             const ssize_t size = ::write(ends[1], text.data(), text.size());
@@ -46,7 +46,7 @@ struct Pipe {
     std::array<int, 2> ends{-1, -1};
 };
 
-/// The program on a thread of the test, with pipes for its surface.
+/// Runs the node program on a separate thread, with pipes as its standard streams.
 class Program {
 public:
     explicit Program(const std::string& bind = test::anyPort()) {
@@ -74,7 +74,7 @@ public:
         m_thread.join();
         return code;
     }
-    /// The next line of this event; null when the output ends or after a minute.
+    /// Returns the next line with this event name. Null if the output ends or a minute passes.
     json await(const std::string& event) {
         while (const auto line = nextLine()) {
             const json object = json::parse(*line, nullptr, /*allow_exceptions=*/false);
@@ -86,7 +86,7 @@ public:
         return nullptr;
     }
 
-    /// True once the pipe takes nothing more; false if that does not happen within a minute.
+    /// Waits up to a minute for the output pipe to fill.
     bool awaitOutputFull() const {
         pollfd fd{output.ends[1], POLLOUT, 0};
         const auto limit = std::chrono::steady_clock::now() + std::chrono::minutes(1);
@@ -233,7 +233,7 @@ TEST(NodeProgram, HandlesSignalWhileOutputIsBlocked) {
         lines += "help\n";
     }
     program.input.write(lines);
-    // The pipe is full once it has stopped growing; then the signal comes.
+    // Send the signal only after the output pipe is full.
     ASSERT_TRUE(program.awaitOutputFull());
     program.signals.write("x");
     EXPECT_EQ(program.end(), 0);

@@ -22,7 +22,7 @@ namespace {
 using nlohmann::json;
 using namespace std::chrono_literals;
 
-/// A real member, alone on a loopback port.
+/// A real single-node cluster on a loopback port.
 class SingleNode {
 public:
     explicit SingleNode(const std::string& label = {}, std::vector<base::Bytes> keys = {}) {
@@ -51,7 +51,7 @@ private:
     std::unique_ptr<session::Session> m_session;
 };
 
-/// What a run printed; files hold any amount.
+/// Exit code and output of a run. The output is captured in files, so its size is not limited.
 struct PollOutput {
     int code = -1;
     std::string output;

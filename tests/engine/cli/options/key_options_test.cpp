@@ -14,7 +14,7 @@ using Arguments = std::vector<std::string>;
 
 struct KeyParser {
     const char* name;
-    /// Parses them; the keys that were read, and what was printed.
+    /// Parses the arguments and returns the number of keys and the printed text.
     std::pair<std::size_t, std::string> (*parse)(Arguments);
 };
 

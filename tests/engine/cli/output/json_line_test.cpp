@@ -64,7 +64,7 @@ TEST(JsonLine, KeepsGoodUtf8AndEscapesBad) {
     for (const char* good : {"é", "€", "😀"}) {
         EXPECT_EQ(jsonString(good), "\"" + std::string(good) + "\"");
     }
-    // Overlong, surrogate, too large, cut off.
+    // Invalid UTF-8: overlong, surrogate, out of range and truncated.
     for (const char* bad : {"\xc0\x80", "\xe0\x80\x80", "\xed\xa0\x80", "\xf4\x90\x80\x80",
                             "\xf0\x80\x80\x80", "\xe2\x82", "\xf5"}) {
         const std::string encoded = jsonString(bad);

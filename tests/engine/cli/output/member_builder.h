@@ -21,7 +21,7 @@ inline events::EventRecord makeRecord(events::SessionEvent event) {
             std::move(event)};
 }
 
-/// One of every event that there is, with something in every field.
+/// Returns one event of each type, with all fields populated.
 inline std::vector<events::EventRecord> sampleRecords() {
     const swim::Member row = aliveMember("n1");
     const base::Endpoint peer = *base::Endpoint::parse("10.0.0.2:1");

@@ -9,8 +9,8 @@
 
 namespace swimscope::cli {
 
-/// What `observer` says of a and b, with `stateOfB` for b; b calls itself by a name that no
-/// terminal should see as it is.
+/// Returns the view of `observer` with members a and b. Member b has the state `stateOfB` and a
+/// name that contains a terminal escape sequence.
 inline poller::MemberViewRef makeView(const std::string& observer, poller::ReportedState stateOfB) {
     auto view = std::make_shared<poller::MemberView>();
     view->observer = observer;
@@ -43,7 +43,7 @@ inline diagnosis::Finding makeFinding(diagnosis::Severity severity = diagnosis::
     return finding;
 }
 
-/// A member of whom `agree` of `of` say the same.
+/// Returns a member whose verdict `agree` of `of` observers agree on.
 inline diagnosis::MemberStatus makeMember(const std::string& name, diagnosis::NodeVerdict verdict,
                                           std::uint32_t agree = 2, std::uint32_t of = 2) {
     diagnosis::NodeEvaluation member;
@@ -53,7 +53,7 @@ inline diagnosis::MemberStatus makeMember(const std::string& name, diagnosis::No
     return {wire::Identity::create({name, *base::Endpoint::parse("10.0.0.9:7946")}), member};
 }
 
-/// The same member, after `change` was made to what is known of it.
+/// Returns a copy of the member with `change` applied to its evaluation.
 template <typename Change>
 diagnosis::MemberStatus withChange(const diagnosis::MemberStatus& member, Change change) {
     diagnosis::NodeEvaluation evaluation = *member.evaluation();
@@ -61,7 +61,7 @@ diagnosis::MemberStatus withChange(const diagnosis::MemberStatus& member, Change
     return {member.identity(), evaluation};
 }
 
-/// What follows from these views; members must come by name.
+/// Builds a cluster status from these members and views. The members must be sorted by name.
 inline diagnosis::ClusterStatus makeStatus(const std::vector<diagnosis::MemberStatus>& members,
                                            const std::vector<poller::MemberViewRef>& views = {}) {
     diagnosis::ClusterStatus status;
@@ -81,7 +81,7 @@ inline diagnosis::ClusterStatus makeStatus(const std::vector<diagnosis::MemberSt
 inline events::StatusUpdated statusUpdate(diagnosis::ClusterStatus status) {
     return {std::make_shared<const diagnosis::ClusterStatus>(std::move(status))};
 }
-/// The same with these findings, whoever the members are.
+/// Returns a status update with these findings and no members.
 inline events::StatusUpdated statusUpdate(std::vector<diagnosis::Finding> findings) {
     diagnosis::ClusterStatus status = makeStatus({});
     status.at = base::Instant(std::chrono::seconds(3));

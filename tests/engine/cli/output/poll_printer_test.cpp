@@ -27,7 +27,7 @@ events::EventRecord findingsRecord(std::vector<diagnosis::Finding> findings) {
     return recordAt(3s, statusUpdate(std::move(findings)));
 }
 
-/// Everybody agrees about a, who lives, and about b.
+/// Returns a status update in which a is alive and b has the given verdict.
 events::EventRecord verdictRecord(diagnosis::Verdict verdict) {
     return recordAt(3s, statusUpdate(makeStatus({makeMember("a", {diagnosis::Verdict::Alive}),
                                                  makeMember("b", {verdict})})));

@@ -20,7 +20,7 @@ events::EventRecord rejected(std::uint32_t type, std::uint8_t host = 1) {
     return report;
 }
 
-/// A program that prints what strangers make it say.
+/// Passes events through a RepeatFilter with a fake clock.
 struct Log {
     explicit Log(bool asJson = false) : json(asJson), lines(asJson) {}
 

@@ -13,7 +13,7 @@ namespace {
 using nlohmann::json;
 using namespace std::chrono_literals;
 
-/// Ten seconds after everything began, at 00:01:40 of the first day.
+/// Maps monotonic time 10 s to the wall-clock time 1970-01-01 00:01:40.
 const WallAnchor kNow{base::Instant(10s), std::chrono::system_clock::time_point(100s)};
 
 std::vector<json> lines(const std::string& text) {

@@ -75,7 +75,7 @@ TEST(SimulateProgram, ColdStartWithoutDurationEndsAtConvergence) {
     const RunOutput run = simulate(options);
     EXPECT_EQ(run.code, 0);
     EXPECT_NE(run.output.find("\"converged\":true"), std::string::npos) << run.output;
-    // The last word comes within a second of joining, long before the usual minute.
+    // The cluster converges within a second of joining, long before the default 60 seconds.
     EXPECT_EQ(run.output.find("\"virtualSeconds\":60.000"), std::string::npos) << run.output;
 }
 
@@ -96,7 +96,7 @@ TEST(SimulateProgram, EndsWithOneJsonObject) {
     }
 }
 
-/// A script in a file of its own: tests run side by side, each in its own process.
+/// Temporary script file. Its name includes the process ID because tests run in parallel.
 class ScriptFile {
 public:
     explicit ScriptFile(const std::string& text) { std::ofstream(path) << text; }
@@ -139,7 +139,7 @@ TEST(SimulateProgram, RunsAdversaryForConsecutiveSeeds) {
     EXPECT_NE(run.output.find("seeds 3 to 4: 0 failed"), std::string::npos) << run.output;
 }
 
-/// Four nodes for ten seconds; one is killed after three.
+/// Returns a saved run of four nodes for ten seconds, in which one node is killed after three.
 std::string makeSavedRun() {
     sim::SavedRun saved;
     saved.script = "nodes 4\ntiming local\nstart converged\n";

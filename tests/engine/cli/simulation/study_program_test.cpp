@@ -13,7 +13,7 @@
 namespace swimscope::cli {
 namespace {
 
-/// What a descriptor was written, in a file without a name.
+/// Captures the text written to a descriptor in an anonymous temporary file.
 class CapturedOutput {
 public:
     CapturedOutput() : m_file(std::tmpfile()) {}

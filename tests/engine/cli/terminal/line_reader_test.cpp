@@ -5,7 +5,7 @@
 namespace swimscope::cli {
 namespace {
 
-/// The next line, "nothing", or "too long".
+/// Returns the next line in quotes, "nothing" or "too long".
 std::string nextLine(LineReader& reader) {
     const auto line = reader.next();
     return !line ? "nothing" : line->tooLong ? "too long" : "'" + line->text + "'";

@@ -13,11 +13,11 @@ namespace {
 
 constexpr std::size_t kLargeSize = 4u << 20;
 
-/// Both ends of a pipe or of a pair of sockets; 0 reads, 1 writes.
+/// Both ends of a pipe or socket pair. Index 0 reads and index 1 writes.
 struct Channel {
     explicit Channel(bool socket = false) {
         EXPECT_EQ(socket ? socketpair(AF_UNIX, SOCK_STREAM, 0, fds.data()) : pipe(fds.data()), 0);
-        // As main() does for the program.
+        // Ignore SIGPIPE, as main() does.
         std::signal(SIGPIPE, SIG_IGN);
     }
     ~Channel() {

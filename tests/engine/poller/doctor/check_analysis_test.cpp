@@ -138,7 +138,7 @@ TEST(CheckAnalysis, UsesTcpPingOnlyIfUdpIsInconclusive) {
     EXPECT_EQ(lookUpName(result).name, "a");
 }
 
-/// Whatever a server says, and however often, it is left alone after a while.
+/// The check must terminate regardless of how the server responds.
 TEST(CheckAnalysis, AlwaysTerminates) {
     for (int kind = 0; kind <= static_cast<int>(CheckReply::Garbage); ++kind) {
         for (const bool here : {false, true}) {

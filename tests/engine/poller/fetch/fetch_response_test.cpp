@@ -14,7 +14,8 @@ wire::PushNodeState node(std::string_view name, std::int64_t state, std::uint32_
     return {name, kAddress, 7946, {}, incarnation, state, {}};
 }
 
-/// The body of a push/pull that claims `claimed` nodes and `stateLength` bytes.
+/// Builds a push/pull body whose header announces `claimed` nodes and `stateLength` bytes of user
+/// state.
 base::Bytes body(const std::vector<wire::PushNodeState>& nodes, std::int64_t claimed,
                  std::string_view state = {}, std::int64_t stateLength = 0) {
     base::Bytes out = wire::encoded(wire::PushPullHeader{claimed, stateLength, false});

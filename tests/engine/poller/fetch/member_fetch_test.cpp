@@ -169,14 +169,14 @@ TEST(MemberFetch, HungNodeIsReportedWithoutDelayingPeers) {
     }
     EXPECT_EQ(responses, 3u);
     EXPECT_EQ(polled.all<FetchFailed>().size(), 1u);
-    // By datagram and by stream.
+    // One ping over UDP and one over TCP.
     EXPECT_EQ(polled.all<PingCompleted>().size(), 2u);
     EXPECT_LE(polled.cluster.now() - began, 3500ms);
     EXPECT_EQ(polled.all<PollProgress>().back().answered, 3u);
     EXPECT_EQ(polled.all<PollProgress>().back().failed, 1u);
 }
 
-/// Behind dskit's transport: without its byte a stream is closed, and datagrams go nowhere.
+/// Emulates dskit's transport, which resets streams without its type byte and ignores UDP.
 void emulateDskit(const FakeMember& member, ScriptedPeer& peer) {
     peer.stream = [&member](const base::Bytes& request) {
         return request.front() == 0x02 ? member.stream({request.begin() + 1, request.end()})
@@ -201,7 +201,7 @@ TEST(MemberFetch, UsesOnlyTcpWithDskitTransport) {
     EXPECT_EQ(responses[0].view->observer, "a");
     EXPECT_TRUE(responses[0].view->tcpOnly);
 
-    // The other one is asked in the right way from the first byte on.
+    // The second node is contacted with the dskit transport on the first attempt.
     const std::size_t before = peer.written.size();
     member.name = "b";
     peer.command(2, FetchMembers{"10.0.0.2"});
@@ -237,7 +237,7 @@ TEST(MemberFetch, TriesDskitTransportOnlyOnce) {
     }
     EXPECT_EQ(dskits, 1u);
     EXPECT_EQ(eventsOfType<FetchFailed>(peer).back().error, FetchError::Closed);
-    // It takes ordinary streams all the same.
+    // The standard transport still works afterward.
     FakeMember member;
     configureMember(member, "a");
     member.attachTo(peer);

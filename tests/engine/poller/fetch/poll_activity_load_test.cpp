@@ -16,7 +16,7 @@ using test::convergedCluster;
 using test::PolledCluster;
 using namespace std::chrono_literals;
 
-/// How many streams are open at a host and in all, at most, and when each was dialled.
+/// Records dial times and the peak number of open streams, per host and in total.
 struct StreamStats {
     std::map<std::uint64_t, base::Endpoint> open;
     std::map<base::Endpoint, std::size_t> atHost;
@@ -59,7 +59,7 @@ TEST(PollLoad, RespectsRateAndConcurrencyLimits) {
     EXPECT_LE(stats.maxOpen, options.concurrent);
     EXPECT_GT(stats.maxOpen, 1u);
     EXPECT_EQ(stats.maxOpenPerHost, 1u);
-    // A visit is a table and up to three pings by name.
+    // One fetch opens a stream for the push/pull and up to three for named pings.
     constexpr std::size_t kStreams = 4;
     for (const auto& [host, dials] : stats.dials) {
         for (std::size_t i = kStreams; i < dials.size(); ++i) {
@@ -140,7 +140,7 @@ TEST(PollLoad, PollsAllOfThousandMembers) {
     EXPECT_EQ(doneCount, 1u);
     EXPECT_LE(stats.maxOpen, PollerOptions{}.concurrent);
     EXPECT_EQ(stats.maxOpenPerHost, 1u);
-    // A ping by name before the table and one after it.
+    // Each fetch adds one named ping before and one after the push/pull.
     EXPECT_LE(stats.all.size(), 3002u);
 }
 

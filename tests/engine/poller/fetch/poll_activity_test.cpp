@@ -64,7 +64,7 @@ TEST(PollActivity, ReadsLocalNodeWithoutTcp) {
     EXPECT_EQ(dialed, 0u);
     EXPECT_EQ(observers(polled).size(), 5u);
     EXPECT_EQ(polled.all<PollProgress>().back().answered, 5u);
-    // Whoever asks for it by hand wants to see that it can be reached.
+    // An explicit fetch always connects, so that it also tests reachability.
     ASSERT_TRUE(polled.run(FetchMembers{polled.addressOf(1)}));
     EXPECT_GT(dialed, 0u);
 }
@@ -86,7 +86,7 @@ TEST(PollActivity, BacksOffWhenIdleWithLocalNode) {
     EXPECT_LE(rounds(true), 4u);
     EXPECT_EQ(polled.all<PollProgress>().back().interval, 30s);
     EXPECT_GE(rounds(false), 9u);
-    // Who does not answer is looked for in the usual rhythm.
+    // A failed node resets the interval to its base value.
     rounds(true);
     ASSERT_TRUE(polled.cluster.apply(sim::Kill{3}));
     polled.cluster.runFor(40s);
@@ -110,7 +110,7 @@ TEST(PollActivity, CountsUnreachableButNotDeadNodes) {
     polled.cluster.runFor(5s);
     ASSERT_TRUE(polled.cluster.apply(sim::Kill{3}));
     polled.cluster.runFor(100ms);
-    // Still alive for the others.
+    // The peers still report the killed node as alive.
     const auto early = polled.run(PollCluster{{polled.addressOf(1)}, {}});
     ASSERT_TRUE(early);
     EXPECT_TRUE(early->ok);
@@ -134,7 +134,7 @@ TEST(PollActivity, CountsUnreachableButNotDeadNodes) {
 TEST(PollActivity, LimitsHostsOutsideSeedSubnets) {
     PollerOptions options;
     options.maxOutsideHosts = 10;
-    // Addresses 10.0.0.1 to 10.0.1.44.
+    // The nodes have addresses 10.0.0.1 to 10.0.1.44.
     PolledCluster polled(convergedCluster(300), options);
     const auto result = polled.run(PollCluster{{polled.addressOf(7)}, {}});
     ASSERT_TRUE(result);
@@ -157,7 +157,7 @@ TEST(PollActivity, RepeatsRoundsUntilStopped) {
     polled.cluster.runFor(21s);
     EXPECT_GE(roundsDone(polled), 4u);
     EXPECT_FALSE(polled.result(id));
-    // Without its seed, those known from before lead on.
+    // After the seed dies, polling continues with the nodes already known.
     ASSERT_TRUE(polled.cluster.apply(sim::Kill{1}));
     polled.eventLog.clear();
     polled.cluster.runFor(11s);

@@ -77,8 +77,8 @@ TEST(PushPullRequest, IdentifiesObserverBehindPortForward) {
     EXPECT_EQ(responses[0].view->observer, "n-0006");
     EXPECT_EQ(responses[0].view->address, forwardedAddress);
 
-    // Somebody new is asked for twice, and before its table too as soon as its name is known; one
-    // that has been the same for two rounds once.
+    // A new responder is pinged twice, plus once before the fetch when its name is known. After two
+    // matching rounds, one ping suffices.
     for (const std::uint64_t pings : {7u, 7u + 3u, 7u + 3u + 1u}) {
         EXPECT_EQ(polled.poller().counters().pings, pings);
         polled.run(FetchMembers{forwardedAddress.toString()});
@@ -155,7 +155,7 @@ TEST(PushPullRequest, StoppedProcessIsUnresponsive) {
         << result->text;
 }
 
-/// Dials whatever the watcher wants to dial, and tells what that was.
+/// Accepts all of the poller's connection attempts and returns them.
 std::vector<io::OpenStream> acceptDials(Poller& poller) {
     std::vector<io::Action> actions;
     std::vector<io::OpenStream> opened;

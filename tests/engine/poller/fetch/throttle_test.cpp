@@ -42,7 +42,7 @@ TEST(Throttle, LimitsRate) {
         throttle.acquire(now);
         ++begun;
     }
-    // What it may begin with at once, and then ten a second.
+    // The initial burst plus ten per second.
     EXPECT_GE(begun, 30);
     EXPECT_LE(begun, 41);
 }

@@ -16,7 +16,7 @@ using test::PolledCluster;
 
 constexpr std::uint8_t kResponseType = 5;
 
-/// A watcher that asked host 1, and what left it.
+/// A poller that has sent a query to host 1, and the packets that it sent.
 struct AppQueryFixture {
     AppQueryFixture() {
         polled.spy.onAction = [this](const io::Action& action) {

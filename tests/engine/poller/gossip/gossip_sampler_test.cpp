@@ -16,7 +16,7 @@ using namespace std::chrono_literals;
 using test::convergedCluster;
 using test::PolledCluster;
 
-/// Knows the whole cluster from one peek, and taps it.
+/// Fetches the member list once and starts gossip sampling.
 PollerCommandId startSampling(PolledCluster& polled, double perSecond = 0) {
     polled.run(FetchMembers{polled.addressOf(sim::HostId{1})});
     return polled.command(SampleGossip{perSecond});
@@ -72,7 +72,8 @@ TEST(GossipSampler, ReportsSuspectAndDeadWithSender) {
     }));
 }
 
-/// Each ack to a watcher takes one of the few retransmissions of what rides on it.
+/// Each ack to the poller consumes one retransmission of its piggybacked gossip, so the local node
+/// must receive a copy.
 TEST(GossipSampler, CapturedGossipCanBeInjectedIntoNode) {
     PolledCluster polled(convergedCluster(5));
     polled.poller().setGossipCapture(true);

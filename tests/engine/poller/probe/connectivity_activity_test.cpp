@@ -25,7 +25,7 @@ PollerOptions reachableOptions() {
     return options;
 }
 
-/// Knows everybody; the matrix is asked for afterwards.
+/// Fetches one member list so that the poller knows all nodes.
 void discoverMembers(PolledCluster& polled) {
     polled.run(FetchMembers{polled.addressOf(sim::HostId{1})});
 }

@@ -25,7 +25,7 @@ protected:
         }
         context.knownMembers.addView(view);
     }
-    /// Numbers of the pings that left since the last call.
+    /// Returns the sequence numbers of the pings sent since the last call.
     std::vector<std::uint32_t> pings() {
         std::vector<io::Action> actions;
         context.sender.takeActions(actions);

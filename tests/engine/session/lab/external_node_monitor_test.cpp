@@ -22,7 +22,7 @@ protected:
                    frame.externalNodes->lastPolled.contains(4);
         })) << "its table is read";
     }
-    /// The guest's own table says that of a host.
+    /// Waits until the external node reports `subject` in the given state.
     bool externalReports(sim::HostId subject, swim::State state) {
         return lab.eventually([&](const LabFrame& frame) {
             const auto& states = frame.externalNodes->reportedStates;
@@ -44,7 +44,8 @@ TEST_F(ExternalNodeMonitorTest, ReportsMemberViewOfExternalNode) {
 
 TEST_F(ExternalNodeMonitorTest, PollsIsolatedExternalNode) {
     ASSERT_TRUE(lab.apply(sim::Partition{{{4}}}).ok);
-    // Dead, or forgotten: a member that is alone for a while begins anew.
+    // The node may be dead or unlisted, because an isolated node restarts with an empty member
+    // list.
     EXPECT_TRUE(lab.eventually([](const LabFrame& frame) {
         const auto& states = frame.externalNodes->reportedStates;
         return std::any_of(states.begin(), states.end(), [](const LabReportedState& entry) {

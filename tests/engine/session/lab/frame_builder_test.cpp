@@ -11,7 +11,7 @@ namespace {
 
 using sim::Fault;
 
-/// A timeline that stands at two seconds, with a way to intervene and to go on.
+/// A timeline advanced to two seconds, with helpers to apply faults and advance further.
 struct Scene {
     explicit Scene(std::string_view script = sim::kSmallLab)
         : timeline(sim::parseLabScript(script)) {
@@ -116,7 +116,7 @@ TEST(LabFrameBuilderTest, AllNodesViewpointShowsMajority) {
     const auto members = scene.members(sim::kNoHost);
     ASSERT_EQ(members.size(), 8u);
     EXPECT_EQ(members[2].state, swim::State::Dead);
-    // The dead see nothing.
+    // A killed node has no member list.
     EXPECT_TRUE(scene.members(3).empty());
     EXPECT_EQ(scene.frame(3)->nodes[0].reportedState, std::nullopt);
 }

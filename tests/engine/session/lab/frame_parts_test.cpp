@@ -18,7 +18,7 @@ protected:
         cluster = std::make_unique<sim::Cluster>(std::move(options));
     }
 
-    /// Until n-0001 suspects n-0003, which is killed.
+    /// Kills n-0003 and runs until n-0001 suspects it.
     void killThirdNode() {
         ASSERT_TRUE(cluster->apply(sim::Kill{3}));
         ASSERT_TRUE(cluster->runUntil(
@@ -69,7 +69,8 @@ TEST_F(FramePartsTest, KeepsEarlierSuspicion) {
     EXPECT_EQ(actual->deadline, soon.deadline);
 }
 
-/// What five running nodes, the subject among them or not, hold of one.
+/// Fixture with the states that five running nodes report for one subject, which may be one of
+/// them.
 class VerdictCalculatorTest : public testing::Test {
 protected:
     static constexpr sim::HostId kSubject = 9;

@@ -32,7 +32,7 @@ TEST(LabEngine, StartsWithIdentityAndMemberList) {
     });
     ASSERT_TRUE(started);
     EXPECT_EQ(eventAs<events::SessionStarted>(*started)->name, "n-0001");
-    // Messages can be written by hand at once.
+    // Payload limits are known from the start, so the user can send messages immediately.
     EXPECT_GT(eventAs<events::SessionStarted>(*started)->payloadLimits.raw.bestEffort, 0u);
     const auto* listing = lab.awaitReport([](const events::EventRecord& report) {
         return eventAs<events::MemberListing>(report) != nullptr;
@@ -86,7 +86,7 @@ TEST(LabEngine, ExplainsStepsAfterSeekAndViewpointChange) {
                                       step.explanation.text.english().starts_with(name + " ");
                            });
     };
-    // A jump back and one forward: the reasons are those of the place.
+    // After seeking back and forward, the explanations match the current position.
     const base::Instant end = frame->now;
     const base::Instant half(end.time_since_epoch() / 2);
     ASSERT_TRUE(lab.control(SeekTime{half}).ok);

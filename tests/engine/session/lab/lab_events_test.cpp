@@ -32,7 +32,7 @@ TEST(LabEvents, SeekReportsStartOfUndoneEvents) {
     EXPECT_EQ(awaitSeekEvent()->undoneFrom, atSecond(7) + std::chrono::nanoseconds(1));
     EXPECT_EQ(awaitSeekEvent()->name, "n-0001");
     lab.reports.clear();
-    // Without the kill the run is another one from there on.
+    // Undoing the kill changes the run from that point on.
     ASSERT_TRUE(lab.control(UndoAction{}).ok);
     ASSERT_NE(awaitSeekEvent(), nullptr);
     EXPECT_EQ(awaitSeekEvent()->undoneFrom, atSecond(4));
@@ -57,7 +57,7 @@ TEST(LabEvents, ReportsViewpointChanges) {
     EXPECT_TRUE(awaitViewpoint("n-0009"));
     ASSERT_TRUE(lab.control(UndoAction{}).ok);
     EXPECT_TRUE(awaitViewpoint("n-0009"));
-    // Before it was added there is nobody to see through.
+    // Before the node was added, the viewpoint falls back to all nodes.
     ASSERT_TRUE(lab.control(UndoAction{}).ok);
     EXPECT_TRUE(awaitViewpoint(""));
 }

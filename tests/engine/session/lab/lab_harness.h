@@ -13,8 +13,8 @@
 
 namespace swimscope::session {
 
-/// A lab under test with everything it has reported. Eight nodes, the quickest timing, standing
-/// still, unless told otherwise.
+/// Runs a lab for a test and records its events. By default the lab has eight nodes, uses the
+/// fastest timing and is paused.
 class LabHarness {
 public:
     static LabSettings small() {
@@ -42,7 +42,7 @@ public:
     /// Stops the engine thread first, because its callback uses the mutex and condition variable.
     ~LabHarness() { lab.reset(); }
 
-    /// Waits for the outcome of a command.
+    /// Submits a command and waits for its result.
     swim::CommandResult control(LabCommand command) {
         return await(lab->control(std::move(command)));
     }
@@ -50,7 +50,7 @@ public:
         return await(lab->submit(std::move(command)));
     }
 
-    /// Waits until a report satisfies `wanted`; null after two minutes.
+    /// Waits for an event that satisfies `predicate`. Returns null after two minutes.
     template <typename Predicate>
     const events::EventRecord* awaitReport(Predicate predicate) {
         const auto limit = std::chrono::steady_clock::now() + std::chrono::minutes(2);
@@ -75,7 +75,8 @@ public:
         return event ? std::get_if<Event>(event) : nullptr;
     }
 
-    /// Waits until the newest frame satisfies `wanted`; the last one seen after two minutes.
+    /// Waits until the latest frame satisfies `predicate`. After two minutes, returns the last
+    /// frame seen.
     template <typename Predicate>
     std::shared_ptr<const LabFrame> awaitFrame(Predicate predicate) {
         const auto limit = std::chrono::steady_clock::now() + std::chrono::minutes(2);
@@ -86,7 +87,7 @@ public:
         }
         return frame;
     }
-    /// The frame after the last command.
+    /// Waits for a frame at time `when` with no seek in progress.
     std::shared_ptr<const LabFrame> awaitFrameAt(base::Instant when) {
         return awaitFrame(
             [when](const LabFrame& frame) { return frame.now == when && !frame.seekProgress; });

@@ -47,7 +47,7 @@ TEST(LiveCluster, ExternalNodeJoinsAndIsDisplayed) {
                 [](const LabMessage& message) { return message.from == 4 && message.to != 0; });
         })) << "what it sends is seen in flight";
     }
-    // It left politely when it was closed.
+    // The external node left gracefully when its session was destroyed.
     EXPECT_TRUE(lab.eventually(
         [](const LabFrame& frame) { return nodeAt(frame, 4).truth == HostStatus::Left; }));
 }

@@ -11,7 +11,7 @@ protected:
         ASSERT_EQ(lab.error, "");
         ASSERT_TRUE(lab.awaitConverged(4));
     }
-    /// Somebody holds that of the subject.
+    /// Waits until at least one node reports `subject` in the given state.
     bool awaitReported(sim::HostId subject, swim::State state) {
         return lab.eventually([subject, state](const LabFrame& frame) {
             return nodeAt(frame, subject).stateCounts[static_cast<std::size_t>(state)] > 0;
@@ -74,7 +74,7 @@ TEST_F(LiveLabFaults, PartitionFormsTwoGroupsAndHeals) {
                LiveLabHarness::reportsState(frame, 3, 4, swim::State::Alive);
     }));
     ASSERT_TRUE(lab.apply(sim::Heal{}).ok);
-    // The dead are not asked again: somebody has to introduce the islands.
+    // Dead nodes are not probed again, so an explicit join must reconnect the groups.
     ASSERT_TRUE(lab.apply(sim::JoinHosts{1, {3}}).ok);
     EXPECT_TRUE(awaitAllAlive());
 }

@@ -7,8 +7,8 @@
 
 namespace swimscope::session {
 
-/// Four real nodes on loopback, with the quickest timing. News is retold so often that none misses
-/// it, and what gossip misses all the same a push/pull soon makes up for.
+/// Returns settings for a live lab on loopback with the fastest timing. Extra retransmits and
+/// frequent push/pulls make convergence reliable.
 inline LabSettings liveLabSettings(std::size_t nodes = 4) {
     LabSettings settings;
     settings.live = true;
@@ -20,13 +20,13 @@ inline LabSettings liveLabSettings(std::size_t nodes = 4) {
     return settings;
 }
 
-/// A live lab under test, and what its pictures are asked about.
+/// LabHarness for a live lab, with helpers that check its frames.
 class LiveLabHarness : public LabHarness {
 public:
     explicit LiveLabHarness(LabSettings settings = liveLabSettings())
         : LabHarness(std::move(settings)) {}
 
-    /// True when all nodes know all others alive.
+    /// Waits until every node lists all nodes as alive.
     bool awaitConverged(std::size_t nodes) {
         return control(SetViewpoint{sim::kNoHost}).ok && eventually([nodes](const LabFrame& frame) {
                    return frame.nodes.size() == nodes && frame.reportedStates->empty() &&
@@ -34,7 +34,7 @@ public:
                }) &&
                awaitAllViewsAlive(nodes);
     }
-    /// Seen from each node in turn.
+    /// Checks from each lab node's viewpoint in turn that all nodes are alive.
     bool awaitAllViewsAlive(std::size_t nodes) {
         for (sim::HostId host = 1; host <= nodes; ++host) {
             if (lab->frame()->nodes[sim::indexOf(host)].external) {
@@ -61,7 +61,7 @@ public:
         }
         return true;
     }
-    /// Whether an observer holds that of a subject.
+    /// Returns true if `observer` reports `subject` in the given state.
     static bool reportsState(const LabFrame& frame, sim::HostId observer, sim::HostId subject,
                              swim::State state) {
         for (const LabReportedState& entry : *frame.reportedStates) {

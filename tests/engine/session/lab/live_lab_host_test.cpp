@@ -8,7 +8,7 @@
 namespace swimscope::session {
 namespace {
 
-/// Two hosts on one loop that the test turns.
+/// Fixture with two hosts on a single loop that the test drives.
 class LiveHostTest : public testing::Test {
 protected:
     LiveHostTest() {

@@ -42,11 +42,11 @@ TEST(Pacer, ClampsSpeed) {
 TEST(Pacer, CatchesUpSmallLagAndDropsLargeLag) {
     Pacer pacer;
     pacer.anchor(kStart, base::Instant{});
-    // 100 ms behind: caught up with.
+    // A lag of 100 ms is caught up.
     pacer.limitLag(kStart + std::chrono::seconds(1), base::Instant{std::chrono::milliseconds(900)});
     EXPECT_EQ(pacer.targetTime(kStart + std::chrono::seconds(1)),
               base::Instant{std::chrono::seconds(1)});
-    // Half a second behind: given up.
+    // A lag of 500 ms is dropped.
     pacer.limitLag(kStart + std::chrono::seconds(2),
                    base::Instant{std::chrono::milliseconds(1500)});
     EXPECT_EQ(pacer.targetTime(kStart + std::chrono::seconds(2)),

@@ -19,7 +19,7 @@ const base::Endpoint kFailedAddress{base::IpAddress::v4(10, 0, 0, 5), 7946};
 const base::Endpoint kSelf{base::IpAddress::v4(10, 0, 0, 9), 7946};
 constexpr base::Instant kQueryTime = base::Instant{} + 1h;
 
-/// Everybody in `names` is dead; the last one only has an address.
+/// Returns a status in which all `names` are dead. Only the last one has an address.
 diagnosis::ClusterStatus makeDeadStatus(const std::vector<std::string>& names) {
     diagnosis::ClusterStatus status;
     for (const std::string& name : names) {
@@ -34,7 +34,7 @@ diagnosis::ClusterStatus makeDeadStatus(const std::vector<std::string>& names) {
     return status;
 }
 
-/// An agent's answer, with Serf's own list of these names.
+/// Returns an agent's view whose Serf state lists these names.
 poller::MemberViewRef makeAgentView(const std::vector<std::string>& names) {
     apps::SerfPushPull state;
     state.queryLTime = 12;

@@ -78,7 +78,8 @@ TEST_F(Commands, RejectsUserEventAndDemoCommandsInPlainSession) {
     EXPECT_FALSE(session.execute(RestartNodeCommand{"demo-1"}).ok);
 }
 
-/// A node of ours that speaks Serf and an agent: whoever does not say that it is ours.
+/// Fixture with a Swimscope node that uses Serf, and a second node that poses as a regular Serf
+/// agent.
 struct SerfCommands : testing::Test {
     static LiveSettings serf(const std::string& name) {
         LiveSettings settings = memberSettings(name);
@@ -187,7 +188,7 @@ TEST_F(Commands, BroadcastLimitMatchesReportedLimit) {
          {std::pair{limits.broadcast, true}, std::pair{raw, false}}) {
         EXPECT_FALSE(
             session.execute(BroadcastCommand{base::Bytes(limit + 1, 'x'), type, envelope}).ok);
-        // Without peers the broadcast stays queued, so only its first outcome arrives.
+        // Without peers the broadcast stays queued, so only its first result arrives.
         const swim::CommandId id =
             session->submit(BroadcastCommand{base::Bytes(limit, 'x'), type, envelope});
         const auto* queued = session.awaitEvent<swim::CommandResult>(

@@ -15,7 +15,7 @@
 namespace swimscope::session {
 namespace {
 
-/// A node whose engine thread does not run, with a peer that pings it.
+/// A node whose engine thread does not run, and a peer that pings it.
 struct BusyNode {
     explicit BusyNode(FallbackPingResponder::Node node) {
         responder = std::make_unique<FallbackPingResponder>(
@@ -43,7 +43,7 @@ struct BusyNode {
         ping.sourceNode = from;
         send(wire::encoded(ping));
     }
-    /// Waits for the next datagram to the peer.
+    /// Waits for the next packet to the peer and returns its ack sequence number.
     std::uint32_t ackedSeqNo() {
         std::array<std::uint8_t, 2048> buffer{};
         const std::size_t size = peer().receive(asio::buffer(buffer));
@@ -84,7 +84,7 @@ TEST(FallbackPingResponder, AcksQueuedPingsAfterSleep) {
         node.responder->sleepFor(2 * kEngineStallThreshold);
         EXPECT_EQ(node.ackedSeqNo(), seqNo);
     }
-    // Nor does a rest keep it from ending.
+    // Sleeping must not block the destructor.
     node.responder->sleepFor(std::chrono::hours(1));
 }
 

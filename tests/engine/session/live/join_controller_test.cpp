@@ -12,7 +12,7 @@
 namespace swimscope::session {
 namespace {
 
-/// A port of this computer on which others can listen until it is taken.
+/// A local port on which other sockets can listen until makeExclusive() is called.
 class SharedPort {
 public:
     SharedPort() {
@@ -23,7 +23,7 @@ public:
     std::string address() const {
         return test::loopbackHost(2) + ":" + std::to_string(m_socket.local_endpoint().port());
     }
-    /// Whoever listens goes on; nobody can listen anew.
+    /// Prevents new listeners. Existing ones are unaffected.
     void makeExclusive() { m_socket.set_option(asio::socket_base::reuse_address(false)); }
 
 private:
@@ -57,7 +57,7 @@ struct JoinControllerTest : testing::Test {
         return controller;
     }
 
-    /// A member of a Serf cluster was read.
+    /// Passes the member view of a Serf agent to the controller.
     void feedSerfView() {
         poller::MemberView view;
         view.observer = "agent";

@@ -18,7 +18,7 @@ bool isText(const apps::AppMessage& message, std::string_view text) {
     return base::asText(message.bytes) == text;
 }
 
-/// Two members that know each other.
+/// Two nodes that have joined each other.
 struct Pair {
     explicit Pair(LiveSettings one = memberSettings("one"),
                   LiveSettings two = memberSettings("two"))
@@ -53,7 +53,7 @@ TEST(JoinSession, BacksOffOnlyWhileHealthy) {
     LiveSettings settings = memberSettings("one");
     settings.pollInterval = 100ms;
     settings.idleBackoff = true;
-    // With metadata of their own they do not pass for Swimscopes, which are never a finding.
+    // Custom metadata hides that these are Swimscope nodes, which never cause findings.
     const auto other = [](const std::string& name) {
         LiveSettings result = memberSettings(name);
         result.meta = base::toBytes("other");
@@ -64,7 +64,7 @@ TEST(JoinSession, BacksOffOnlyWhileHealthy) {
         return round.interval == 600ms;
     };
     ASSERT_TRUE(pair.a.awaitEvent<poller::PollProgress>(isBackedOff));
-    // It changes no table any more once it has joined, and answers.
+    // This node causes a warning but keeps responding and changes no member list after its join.
     SessionHarness similar(withSeed(other("Two"), pair.a));
     ASSERT_TRUE(pair.a.awaitEvent<events::StatusUpdated>([](const events::StatusUpdated& update) {
         return update.status->headline.severity == diagnosis::Severity::Warning;
@@ -101,7 +101,7 @@ TEST(JoinSession, ReportsEveryProbeInOrderWhileIdle) {
     settings.pollInterval = std::chrono::milliseconds(500);
     settings.idleBackoff = true;
     Pair pair(settings);
-    // Most of these come during the rest.
+    // Most of these probes occur while the session is idle.
     std::size_t probes = 0;
     ASSERT_TRUE(
         pair.a.awaitEvent<swim::ProbeAnswered>([&](const auto&) { return ++probes == 12; }));
@@ -111,13 +111,13 @@ TEST(JoinSession, ReportsEveryProbeInOrderWhileIdle) {
     ASSERT_TRUE(metrics);
     const std::uint64_t begun = metrics->counters->probes;
     auto& reports = pair.a.reports;
-    // A status takes the place of one that waits.
+    // A new status replaces a queued one, so status events can be out of order.
     std::erase_if(reports, SessionHarness::find<events::StatusUpdated>);
     const auto ended = std::count_if(reports.begin(), reports.end(), [](const auto& report) {
         return SessionHarness::find<swim::ProbeAnswered>(report) ||
                SessionHarness::find<swim::ProbeFailed>(report);
     });
-    // One may be under way.
+    // One probe may still be in progress.
     EXPECT_GE(static_cast<std::uint64_t>(ended) + 1, begun);
     EXPECT_TRUE(std::ranges::is_sorted(reports, {}, &events::EventRecord::instant));
 }
@@ -293,7 +293,7 @@ TEST(JoinSession, RetriesSeedWithNoticeUntilItResponds) {
     EXPECT_TRUE(late.awaitNode<swim::Joined>("seed"));
 }
 
-/// Waits until the session holds so many members alive, each read by itself.
+/// Waits until `count` members are alive and each has been polled.
 bool awaitAlive(SessionHarness& session, std::size_t count) {
     return session.awaitEvent<events::StatusUpdated>([&](const events::StatusUpdated& now) {
         const diagnosis::ClusterStatus& status = *now.status;

@@ -1,4 +1,4 @@
-// The contact level changes while the session runs, and the session keeps its contact by itself.
+// Tests for changing the access mode at run time and for automatic reconnection.
 #include <gtest/gtest.h>
 
 #include "engine/apps/app_protocol.h"
@@ -41,7 +41,7 @@ TEST(LiveSession, JoinsAndLeavesWhilePolling) {
     EXPECT_TRUE(joiner.execute(SetModeCommand{AccessMode::Observe}).ok);
     EXPECT_TRUE(host.awaitNode<swim::Left>("guest"));
     EXPECT_TRUE(awaitState(joiner, Kind::Observing));
-    // What was learnt is still known, and reading goes on.
+    // The collected state is kept and polling continues.
     EXPECT_TRUE(joiner.awaitEvent<poller::FetchSucceeded>());
     EXPECT_FALSE(joiner.execute(SendCommand{"host", base::toBytes("hello")}).ok);
 }
@@ -115,7 +115,7 @@ TEST(LiveSession, ConfirmsJoinBeforeNextPollRound) {
     EXPECT_TRUE(awaitState(joiner, Kind::Joined));
 }
 
-/// As an agent of somebody else's product: its metadata do not say that it is one of ours.
+/// Returns settings for a node whose metadata does not identify it as Swimscope.
 LiveSettings agent(const std::string& name) {
     LiveSettings settings = memberSettings(name);
     settings.meta = base::toBytes("agent");
@@ -184,7 +184,7 @@ TEST(LiveSession, AddsASuffixWhenTheDefaultNameIsInUse) {
     EXPECT_TRUE(awaitState(joiner, Kind::Joined));
 }
 
-/// An agent of Serf that is alone with a namesake would end itself.
+/// A lone Serf agent would shut itself down after a name conflict.
 TEST(LiveSession, DoesNotJoinSeedWithSameName) {
     SessionHarness holder(agent("twin"));
     SessionHarness joiner(memberSettings("twin"));

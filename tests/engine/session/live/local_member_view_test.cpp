@@ -26,7 +26,7 @@ TEST(LocalMemberView, BatchesJoinsAndSortsRowsByName) {
     for (int wave = 0; wave < 3; ++wave) {
         const std::size_t before = names.size();
         for (int i = 0; i < 500; ++i) {
-            // Names that begin alike, end in zeros, or are the beginning of others.
+            // Generate names that share prefixes, end in zero bytes or are prefixes of other names.
             std::string name(1 + random.below(24), 'a');
             name[random.below(name.size())] = "\0b\xff"[random.below(3)];
             names.insert(name);

@@ -9,7 +9,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// A host on a kernel-chosen port whose events are counted.
+/// A local node on an ephemeral port that counts its events.
 struct Host {
     Host(net::Loop& eventLoop, const std::string& name,
          base::IpAddress at = base::IpAddress::v4(127, 0, 0, 1))
@@ -72,7 +72,7 @@ TEST(LocalNodeHost, FallbackAnswersPingsWhenEngineStalls) {
     Host b(loop, "b");
     ASSERT_TRUE(a.host->startFallbackResponder());
     EXPECT_LE(a.host->prepareNextTick(), 1100ms);
-    // Its loop never runs.
+    // The loop of node "a" never runs.
     int answered = 0;
     b.onResult = [&](const swim::CommandResult& result) {
         answered += result.ok ? 1 : 0;
@@ -96,7 +96,8 @@ TEST(LocalNodeHost, ReportsFailedSeedJoin) {
     EXPECT_NE(a.lastText.find("no seed could be joined"), std::string::npos);
 }
 
-/// A node that listens on every address is behind all of them, whatever it announces.
+/// A node that listens on all interfaces is reachable at every local address, not just the
+/// advertised one.
 TEST(LocalNodeHost, RejectsOwnAddressAsSeed) {
     net::Loop loop;
     Host a(loop, "a", base::IpAddress::v4(0, 0, 0, 0));

@@ -10,7 +10,7 @@
 namespace swimscope::session {
 namespace {
 
-/// Two members that know each other.
+/// Two nodes that have joined each other.
 struct TwoNodes {
     TwoNodes() : a(memberSettings("one")), b(secondSettings()) {
         EXPECT_TRUE(a.awaitNode<swim::Joined>("two"));
@@ -60,7 +60,7 @@ TEST(ObserveSession, ListsMembersWithVerdicts) {
     EXPECT_EQ(listing->members.front().state, swim::State::Alive);
 }
 
-/// A file in which a member was dead an hour ago.
+/// A state file in which one member was dead an hour ago.
 struct SavedStateFile {
     SavedStateFile(const std::string& name, const std::string& address) {
         const auto then = std::chrono::system_clock::now() - std::chrono::hours(1);

@@ -16,7 +16,7 @@
 
 namespace swimscope::session {
 
-/// A session under test with everything it has reported so far.
+/// Runs a session for a test and records its events.
 class SessionHarness {
 public:
     explicit SessionHarness(LiveSettings settings) {
@@ -36,7 +36,7 @@ public:
     Session* operator->() { return m_session.get(); }
     void end() { m_session.reset(); }
 
-    /// Waits until some report, old or new, satisfies `wanted`; null after two minutes.
+    /// Waits until a past or new event satisfies `predicate`. Returns null after two minutes.
     template <typename Predicate>
     const events::EventRecord* await(Predicate predicate) {
         const auto limit = std::chrono::steady_clock::now() + std::chrono::minutes(2);
@@ -53,7 +53,7 @@ public:
         }
     }
 
-    /// Waits for the first event of this type that satisfies `wanted`.
+    /// Waits for the first event of this type that satisfies `predicate`.
     template <typename Event, typename Predicate>
     const Event* awaitEvent(Predicate predicate) {
         const events::EventRecord* report = await([&](const events::EventRecord& candidate) {
@@ -66,7 +66,7 @@ public:
     const Event* awaitEvent() {
         return awaitEvent<Event>([](const Event&) { return true; });
     }
-    /// Waits until the last event of this type satisfies `wanted`, whether it is old or new.
+    /// Waits until the most recent event of this type satisfies `predicate`.
     template <typename Event, typename Predicate>
     bool awaitLast(Predicate predicate) {
         const auto limit = std::chrono::steady_clock::now() + std::chrono::minutes(2);
@@ -84,7 +84,7 @@ public:
     bool awaitNode(const std::string& name) {
         return awaitEvent<Event>([&](const Event& event) { return event.member.name() == name; });
     }
-    /// Submits and waits for the final outcome.
+    /// Submits a command. execute() also waits for its final result.
     void submit(SessionCommand command) { m_session->submit(std::move(command)); }
     swim::CommandResult execute(SessionCommand command) {
         const swim::CommandId id = m_session->submit(std::move(command));
@@ -95,21 +95,22 @@ public:
         return result ? *result
                       : swim::CommandResult{id, true, false, base::verbatim("never answered"), {}};
     }
-    /// Forgets what was reported, so that the next wait is for something new.
+    /// Discards the recorded events, so that the next wait matches only new ones.
     void clearEvents() {
         events::EventBatch batch;
         m_session->take(batch);
         reports.clear();
     }
 
-    /// The event of this type in a report, wherever it is nested; null when it is another.
+    /// Returns the event of this type from a record, searching nested variants. Null if the type
+    /// differs.
     template <typename Event>
     static const Event* find(const events::EventRecord& report) {
         return findNested<Event>(report.event);
     }
 
     std::string error;
-    /// References to earlier reports stay valid while later ones come in.
+    /// A deque, so that references to earlier events stay valid.
     std::deque<events::EventRecord> reports;
 
 private:
@@ -152,7 +153,7 @@ private:
     std::unique_ptr<Session> m_session;
 };
 
-/// A quick member on a loopback port that the kernel chooses.
+/// Returns Join mode settings with fast timing and an ephemeral loopback port.
 inline LiveSettings memberSettings(const std::string& name) {
     LiveSettings settings;
     settings.mode = AccessMode::Join;
@@ -167,7 +168,7 @@ inline std::string addressOf(SessionHarness& session) {
     return started ? started->address.toString() : "";
 }
 
-/// One that reads at `seed`, again and again at short intervals.
+/// Returns settings that poll `seed` at short intervals without joining.
 inline LiveSettings observerSettings(const std::string& seed) {
     LiveSettings settings;
     settings.seeds = {seed};

@@ -24,7 +24,7 @@ struct UnackedLeaveStoreTest : testing::Test {
         : folder(fs::temp_directory_path() / ("unheard-" + std::to_string(::getpid()))) {}
     ~UnackedLeaveStoreTest() override { fs::remove_all(folder); }
 
-    /// What the next start finds.
+    /// Returns the nodes that the next start would load.
     std::vector<diagnosis::UnconfirmedLeave> reload() const {
         return UnackedLeaveStore(folder.string()).all();
     }

@@ -67,7 +67,8 @@ TEST(RunInvariants, AllowsSuspicionUnderPacketLoss) {
     EXPECT_EQ(trial.violations(), 0u);
 }
 
-/// A broadcast by host 2 that only those in `heardBy` get; how many are missing it.
+/// Simulates a broadcast from host 2 that reaches only `receivers`, and returns the number of
+/// violations.
 std::size_t countMissedDeliveries(std::uint32_t mult, const std::vector<HostId>& receivers) {
     InvariantFixture<BroadcastsDelivered> trial(mult);
     BroadcastsDelivered rule(mult);

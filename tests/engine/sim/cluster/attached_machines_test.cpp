@@ -15,7 +15,7 @@ using namespace std::chrono_literals;
 const base::Endpoint kClientAddress{base::IpAddress::v4(192, 0, 2, 9), 5000};
 constexpr io::ExchangeId kStream{1};
 
-/// Sends what it is told to and keeps what it hears.
+/// Performs the queued actions and logs every input that it receives.
 class FakeClient final : public io::StateMachine {
 public:
     std::vector<io::Action> pendingActions;

@@ -7,7 +7,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Eight nodes that know each other.
+/// Fixture with a converged cluster of eight nodes.
 class ClusterActions : public testing::Test {
 protected:
     static ClusterOptions options() {
@@ -49,7 +49,7 @@ TEST_F(ClusterActions, DuplicateNameIsNotListed) {
     EXPECT_FALSE(m_cluster.apply(AddHost{"third", 77}));
 }
 
-/// Remembers who got which message.
+/// Records the last user message that each host received.
 class MessageRecorder : public RunListener {
 public:
     void onEvent(const events::EventRecord& report) override {
@@ -75,7 +75,7 @@ TEST(SimulatedMessages, ReachTheirRecipients) {
     ClusterOptions options;
     options.nodes = 8;
     options.node = ClusterOptions::defaultNodeOptions(swim::Timing::Local);
-    // Gossip promises nothing; told so often it is as good as certain.
+    // Gossip is probabilistic. This many retransmissions make delivery practically certain.
     options.node.retransmitMult = 20;
     options.converged = true;
     Cluster cluster(options);

@@ -7,7 +7,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Eight nodes that know each other.
+/// Fixture with a converged cluster of eight nodes.
 class ClusterFaults : public testing::Test {
 protected:
     static ClusterOptions options() {
@@ -159,7 +159,7 @@ TEST_F(ClusterFaults, PartlyDisabledProcessStaysAlive) {
     m_cluster.runFor(60s);
     EXPECT_EQ(reportedState(1, 3), swim::State::Alive);
     apply(Disable{3});
-    // Whoever could open no streams would accuse this one, which could not refute.
+    // Host 3 is re-enabled first. Without TCP it would suspect host 4, which could not refute.
     apply(Disable{4, Disable::Part::Gossip});
     m_cluster.runFor(60s);
     EXPECT_EQ(reportedState(1, 4), swim::State::Alive);

@@ -17,7 +17,7 @@ ClusterOptions trafficOptions(std::size_t nodes) {
     return options;
 }
 
-/// Counts what it hears.
+/// Counts the events and messages that it receives.
 class CountingListener : public RunListener {
 public:
     void onEvent(const events::EventRecord& report) override {
@@ -53,7 +53,7 @@ TEST(ClusterTraffic, ListenersReceiveEventsAndMessages) {
     EXPECT_EQ(listener.reports, before);
 }
 
-/// Runs until a datagram is in the air.
+/// Steps the cluster until a UDP packet is in flight, and returns that packet.
 MessageView runUntilPacketInFlight(Cluster& cluster) {
     MessageView found;
     while (found.serial == 0) {

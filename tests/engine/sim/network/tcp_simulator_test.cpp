@@ -12,7 +12,7 @@ namespace {
 using namespace std::chrono_literals;
 using Kind = StreamInput::Kind;
 
-/// Two hosts whose processes write down what their streams tell them.
+/// Fixture with two hosts that log the TCP events they receive.
 class TcpSimulatorTest : public testing::Test, protected StreamHandler {
 protected:
     TcpSimulatorTest() {

@@ -9,7 +9,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// What is written after being read, line by line.
+/// Parses a line and formats the resulting faults again.
 std::string roundTrip(std::string_view line) {
     const HostNames names(9);
     TokenReader reader(line, names);

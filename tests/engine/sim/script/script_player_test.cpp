@@ -5,7 +5,7 @@
 namespace swimscope::sim {
 namespace {
 
-/// Failures of a script that was played to its end.
+/// Runs a script to its end and returns its failures.
 std::vector<std::string> runScript(std::string_view text) {
     auto script = readScript(text);
     EXPECT_TRUE(script) << (script ? std::string() : script.error().text());

@@ -10,14 +10,14 @@
 #include "engine/sim/timeline/execution.h"
 #include "engine/sim/tracking/spread_formula.h"
 
-// What every lesson must be for people: that it can be read while it plays, that what it says is
-// so, and that its task can be done. The program itself plays them as well (sim.demo.NAME).
+// Checks that every lesson is readable during playback, that its assertions hold, and that its task
+// can be solved. The sim.demo.NAME tests also run the lessons through the executable.
 namespace swimscope::sim {
 namespace {
 
 using namespace std::chrono_literals;
 
-/// At ordinary speed, in seconds of a clock on the wall.
+/// Minimum time that a caption stays visible, in real seconds.
 constexpr double kTimeToRead = 6;
 constexpr std::size_t kMaxCaptionSize = 190;
 constexpr std::size_t kMaxChineseCaptionSize = 3 * 90;
@@ -65,7 +65,8 @@ protected:
         }
         return found;
     }
-    /// The lesson as it is played: what waits for an event has the time of that event.
+    /// Returns the entries in playback order. Triggered entries get the time of their trigger
+    /// event.
     std::vector<ScriptEntry> playedEntries() const {
         auto shared = std::make_shared<Script>(script);
         Execution run(shared, {});
@@ -92,7 +93,7 @@ protected:
                : state == swim::State::Left  ? MarkKind::Left
                                              : MarkKind::Refuted;
     }
-    /// Failures of the lesson with other lines at its end.
+    /// Runs a script to its end and returns its failures.
     static std::vector<std::string> failuresOf(const Script& script) {
         Cluster cluster(script.cluster);
         ScriptPlayer player(cluster, script);
@@ -100,7 +101,7 @@ protected:
         player.finish();
         return base::english(player.failures());
     }
-    /// Whether the task gets done within two minutes after the end.
+    /// Returns whether the task is completed within two minutes after the script ends.
     bool isTaskDone(bool solving) const {
         auto tried = std::make_shared<Script>(script);
         for (ScriptEntry entry : solving ? script.task->solution : std::vector<ScriptEntry>()) {
@@ -143,7 +144,7 @@ TEST_P(Lesson, AssertionsHold) {
 TEST_P(Lesson, CorrectChoicesHaveAssertions) {
     for (const auto& [at, question] : entriesOfType<Prediction>()) {
         for (const Prediction::Choice& choice : question.choices) {
-            // About a cluster that is not there; see AThousandNodesTakeTwiceAsLong.
+            // This choice is about a larger cluster; see AThousandNodesTakeTwiceAsLong.
             const bool elsewhere = choice.text.at("") == "about twice as long";
             EXPECT_TRUE(!choice.correct || choice.assertion || elsewhere) << choice.text.at("");
         }

@@ -17,7 +17,7 @@ TEST(StudyDissemination, MatchesFormula) {
         EXPECT_GT(row[2], 0.5 * row[3]);
         EXPECT_LT(row[2], 2 * row[3]);
     }
-    // The more often news is retold, the more hear it.
+    // A higher retransmit limit reaches more members.
     const auto& limits = result.tables[1].rows;
     EXPECT_LT(limits.front()[3], limits.back()[3]);
     EXPECT_EQ(limits.back()[3], 100);

@@ -16,7 +16,8 @@ TEST(StudySwim, DetectionAndLoadMatchPaper) {
     ASSERT_EQ(result.tables.size(), 1u);
     for (const auto& row : result.tables[0].rows) {
         ASSERT_EQ(row.size(), result.tables[0].columns.size());
-        // Twenty trials: the mean of a distribution with mean and deviation around 1.6 and 1.
+        // This is the mean of 20 trials from a distribution with a mean of about 1.6 and a standard
+        // deviation of about 1.
         EXPECT_GT(row[1], 1.0);
         EXPECT_LT(row[1], 2.4);
         EXPECT_LE(row[4], row[5]) << "later than round-robin probing allows";

@@ -50,7 +50,7 @@ TEST(DisseminationRun, BroadcastReachesAllCloseToFormula) {
     EXPECT_EQ(snapshot->startedAt, atSecond(5));
     EXPECT_EQ(snapshot->members, 40u);
     EXPECT_EQ(snapshot->informed, 40u);
-    // Its run has ended, and the cluster with it.
+    // The list stays valid after the replayed cluster has been destroyed.
     EXPECT_EQ(snapshot->informedHosts->size(), 40u);
     ASSERT_TRUE(snapshot->timeToHalf && snapshot->timeTo99Percent && snapshot->timeToAll);
     EXPECT_LE(*snapshot->timeToHalf, *snapshot->timeTo99Percent);

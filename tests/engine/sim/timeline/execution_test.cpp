@@ -40,7 +40,7 @@ TEST(Execution, ChecksFinalAssertionsOnceAtScriptEnd) {
     }
     run.advance({atSecond(60)}, kNoLimit);
     EXPECT_EQ(run.player().checkedCount(), 1u);
-    // By the end of the script nobody knew; that everybody does later is another matter.
+    // The death was not yet detected when the script ended. Later detection does not count.
     ASSERT_EQ(run.player().failures().size(), 1u);
     EXPECT_TRUE(run.player().failures()[0].english().starts_with("line 5: "));
     EXPECT_EQ(run.cluster().now(), atSecond(60));
@@ -50,7 +50,7 @@ TEST(Execution, ReplaysActionsToSameHash) {
     Execution run(parseLabScript(), {});
     run.advance({atSecond(3)}, kNoLimit);
     ASSERT_TRUE(run.applyAction(Fault{Kill{3}}));
-    // A second one at the very same place.
+    // Apply a second action at the same position.
     ASSERT_TRUE(run.applyAction(Fault{Pause{4}}));
     run.advance({atSecond(9)}, kNoLimit);
     ASSERT_TRUE(run.applyAction(Fault{Resume{4}}));

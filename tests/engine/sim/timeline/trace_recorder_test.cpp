@@ -21,7 +21,7 @@ std::shared_ptr<const MessageTrace> recordToCompletion(TraceRecorder& recorder,
     return recorder.snapshot();
 }
 
-/// What a watcher on a straight run saw.
+/// Records the messages and deaths of an uninterrupted reference run.
 class ReferenceListener final : public RunListener {
 public:
     using Key = std::tuple<std::uint64_t, HostId, HostId, base::Instant>;

@@ -7,7 +7,7 @@
 namespace swimscope::sim {
 namespace {
 
-/// Three nodes that know each other.
+/// Returns a converged cluster of three nodes.
 Cluster makeThreeNodeCluster() {
     ClusterOptions options;
     options.nodes = 3;

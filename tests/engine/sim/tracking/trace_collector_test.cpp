@@ -10,7 +10,7 @@
 namespace swimscope::sim {
 namespace {
 
-/// A run whose first host is killed at 2 s, watched from the start.
+/// A run that is traced from the start and whose first host is killed at 2 s.
 struct TracedKill {
     TracedKill() : run(parseLabScript(), {}), collector(run.cluster(), 1) {
         run.addListener(&collector);

@@ -29,7 +29,7 @@ class ConnectionControllerTest : public QObject {
 
     static QString key() { return QString::fromLatin1(QByteArray(32, 'k').toBase64()); }
 
-    /// A member of the kind that anybody runs, at `address`.
+    /// Starts an independent node that listens on `address`.
     void startPeer(const QString& address, const QVector<QByteArray>& keys = {}) {
         m_peer = std::make_unique<SessionBridge>();
         ConnectionSettings peerSettings;
@@ -41,7 +41,8 @@ class ConnectionControllerTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(!m_peer->status().address().isEmpty(), kTimeoutMs);
     }
 
-    /// Opens the dialog by `open` and acts in it; it has to be gone afterwards.
+    /// Opens the connection dialog with the action or button named `open`, calls `act`, and closes
+    /// the dialog if it is still open.
     void withConnectionDialog(std::function<void(ConnectionDialog&)> act,
                               const char* open = "actionConnect") {
         bool acted = false;
@@ -68,7 +69,7 @@ class ConnectionControllerTest : public QObject {
     static void press(QWidget& parent, const char* button) {
         parent.findChild<QAbstractButton*>(QLatin1String(button))->click();
     }
-    /// Acts in the next window of this name that waits for an answer, whenever it comes.
+    /// Calls `act` on the next modal dialog with this object name.
     void onNextDialog(const char* name, std::function<void(QWidget&)> act) {
         auto* timer = new QTimer(this);
         connect(timer, &QTimer::timeout, this, [timer, name, act = std::move(act)] {
@@ -202,7 +203,7 @@ private Q_SLOTS:
             QCOMPARE(fresh.id + fresh.name + fresh.settings.seeds.join(','), QString());
             QVERIFY(fresh.settings.keys.isEmpty());
         });
-        // To change the one that runs is another button.
+        // A different button edits the current connection.
         withConnectionDialog(
             [](ConnectionDialog& dialog) {
                 QCOMPARE(dialog.profile().name, QStringLiteral("lab"));
@@ -269,12 +270,13 @@ private Q_SLOTS:
             open();
             QTRY_VERIFY2_WITH_TIMEOUT(hint.contains("type it again"), qPrintable(hint), kTimeoutMs);
             QCOMPARE(focused, QStringLiteral("keysEdit"));
-            // The name can be changed while that stands there.
+            // The message omits the profile name, because the user can edit the name while it is
+            // shown.
             QCOMPARE(failure, QStringLiteral("The key of this connection is missing"));
             QVERIFY(!m_fixture->bridge->isRunning());
         }
 
-        // Without it one goes on by choice only.
+        // Connecting without the key requires confirmation.
         onNextDialog("connectionDialog", [this](QWidget& dialog) {
             onNextDialog("confirmDialog", [this](QWidget& question) {
                 onNextDialog("connectionDialog", [](QWidget& again) {

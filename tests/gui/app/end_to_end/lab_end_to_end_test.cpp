@@ -1,4 +1,4 @@
-// A person in the lab: opens fifty nodes, breaks them by mouse, stops, steps, goes back, undoes.
+// Drives a 50-node lab with the mouse: injects faults, pauses, steps, rewinds and undoes.
 
 #include <QApplication>
 #include <QComboBox>
@@ -45,7 +45,7 @@ class LabEndToEndTest : public QObject {
         QTest::mouseClick(&m_fixture->find<QAbstractButton>(button), Qt::LeftButton);
     }
     QPoint nodeCenter(sim::HostId host) { return map().nodeRect(int(host) - 1).center(); }
-    /// The menu that a right click opens, and one of its entries.
+    /// Opens the context menu at `position` and triggers `entry`.
     void triggerContextMenuEntry(const QPoint& position, const char* menuName,
                                  const QString& entry) {
         QContextMenuEvent click(QContextMenuEvent::Mouse, position, map().mapToGlobal(position));
@@ -86,7 +86,7 @@ class LabEndToEndTest : public QObject {
     swim::State reportedState(sim::HostId host) {
         return lab().node(host)->reportedState.value_or(swim::State::Left);
     }
-    /// What is concluded of the killed node, as the matrix has it.
+    /// Returns the killed node's verdict in the member view matrix.
     Verdict matrixVerdict() {
         m_fixture->window->showView(gui::SideBar::MemberViews);
         MemberViewsModel& views = m_fixture->bridge->memberViews();
@@ -113,7 +113,8 @@ private Q_SLOTS:
             press("labStepForth");
             QTRY_COMPARE_WITH_TIMEOUT(lab().frame().steps, before + std::uint64_t(i), kTimeoutMs);
         }
-        // At its usual speed: the doubt lasts four seconds at least, which nobody overlooks.
+        // Run at normal speed, where the suspicion lasts at least four seconds and cannot be
+        // missed.
         press("labRun");
         QTRY_VERIFY_WITH_TIMEOUT(reportedState(kKilledNode) == swim::State::Suspect, kTimeoutMs);
         QVERIFY2(map().nodeDescription(kKilledNode - 1).contains("suspect"),
@@ -136,7 +137,7 @@ private Q_SLOTS:
 
     void drawnPartitionSplitsClusterUntilHealed() {
         press("mapPartition");
-        // Around the right half of the ring.
+        // Draw around the right half of the ring.
         const QRect area = map().rect();
         const QPoint top(area.center().x() + 2, 4);
         const QPoint bottom(area.center().x() + 2, area.height() - 4);
@@ -148,7 +149,7 @@ private Q_SLOTS:
             QApplication::sendEvent(&map(), &move);
         }
         QTest::mouseRelease(&map(), Qt::LeftButton, Qt::NoModifier, bottom);
-        // At its usual speed: after half a minute the halves begin to forget each other.
+        // Stay at normal speed, because the two groups start to reap each other after 30 s.
         const auto countNotAlive = [this] {
             std::size_t suspects = 0;
             for (const sim::LabNode& node : lab().frame().nodes) {
@@ -178,7 +179,7 @@ private Q_SLOTS:
         slider.setFocus();
         QTest::keyClick(&slider, Qt::Key_PageUp);
         QTRY_VERIFY_WITH_TIMEOUT(lab().frame().now < reached, kTimeoutMs);
-        // Somewhere something flies.
+        // Step until a message is in flight at a clickable position.
         const gui::VisibleFlight* flight = nullptr;
         QPointF position;
         for (int tries = 0; tries < 2000 && flight == nullptr; ++tries) {
@@ -188,7 +189,7 @@ private Q_SLOTS:
             for (const gui::VisibleFlight& candidate : map().flights().visible()) {
                 const int from = int(candidate.message.from) - 1;
                 const int to = int(candidate.message.to) - 1;
-                // A mouse knows whole pixels only.
+                // Mouse positions are whole pixels.
                 const QPointF at =
                     gui::makeChord(map().scene(), from, to).at(candidate.progress).toPoint();
                 if (candidate.message.serial != 0 && map().nodeAt(at) < 0 &&

@@ -1,4 +1,4 @@
-// Lessons in Chinese, from the first screen to their end.
+// Plays each lesson in Chinese, from the welcome screen to the end.
 
 #include <QComboBox>
 #include <QLabel>
@@ -33,7 +33,7 @@ class LessonEndToEndTest : public QObject {
         return std::any_of(string.begin(), string.end(),
                            [](QChar letter) { return letter.script() == QChar::Script_Han; });
     }
-    /// The number of the right choice of the question that is shown.
+    /// Returns the index of the correct choice for the current question.
     int correctChoice() {
         for (const sim::ScriptEntry& entry : lab().frame().script->entries) {
             const auto* question = std::get_if<sim::Prediction>(&entry.content);
@@ -117,7 +117,7 @@ private Q_SLOTS:
             QTRY_VERIFY_WITH_TIMEOUT(isFinished() || isWaiting(), kTimeoutMs);
             if (!isFinished()) {
                 const bool showsExplanation = m_fixture->find<QLabel>("lessonBecause").isVisible();
-                // A fast run may have come to its next question before anybody looks.
+                // A fast run may reach the next question before the test sees it running.
                 const auto progress = [this] {
                     return std::make_tuple(lab().frame().now, text("lessonQuestion"),
                                            m_fixture->find<QLabel>("lessonBecause").isVisible());

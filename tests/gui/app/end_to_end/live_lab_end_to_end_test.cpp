@@ -1,4 +1,4 @@
-// A live lab in the window, which a real Serf agent joins and in which it dies.
+// Runs a live lab in the window. A real Serf agent joins it and is then killed.
 
 #include <QApplication>
 #include <QComboBox>

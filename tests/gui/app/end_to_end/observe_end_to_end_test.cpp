@@ -24,8 +24,8 @@ using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 namespace swim = swimscope::swim;
 
-/// Three real Serf agents, watched through the window as an operator would: nothing but the dialog,
-/// the keys and what stands on the screen.
+/// Observes three real Serf agents through the GUI as an operator would, using only dialogs, input
+/// events and visible text.
 class ObserveEndToEndTest : public QObject {
     Q_OBJECT
 
@@ -140,7 +140,8 @@ private Q_SLOTS:
         connectThroughDialog();
         QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Alive), 3, kTimeoutMs);
         m_fixture->window->showView(SideBar::Connectivity);
-        // Presses Measure and, if that asks anything, the given button; returns the question.
+        // Clicks Measure and, if a confirmation appears, the given button. Returns the confirmation
+        // text.
         const auto measure = [this](const char* answer) {
             QString question;
             QTimer::singleShot(0, this, [&question, answer] {

@@ -22,7 +22,7 @@ namespace {
 
 constexpr int kNotifyTimeoutMs = 60000;
 
-/// The desktop's notification service, as far as programs see it.
+/// Fake implementation of the desktop notification service's D-Bus interface.
 class FakeService final : public QObject {
     Q_OBJECT
     Q_CLASSINFO("D-Bus Interface", "org.freedesktop.Notifications")
@@ -50,7 +50,7 @@ Q_SIGNALS:
 
 }  // namespace
 
-/// With a message bus of its own, so that no desktop hears of it.
+/// Uses a private D-Bus session, so that no notification reaches the real desktop.
 class DesktopAlertsTest : public QObject {
     Q_OBJECT
 

@@ -31,7 +31,7 @@ private Q_SLOTS:
         QFETCH(QString, language);
         const QString text = translations(qPrintable(language));
         QVERIFY(text.size() > 1000);
-        // English needs plural forms only; a text without a translation is shown as it is.
+        // English needs only the plural forms, because untranslated text is shown unchanged.
         static const QRegularExpression open(
             "<message[^>]*>(?:(?!</message>).)*type=\"unfinished\"",
             QRegularExpression::DotMatchesEverythingOption);

@@ -31,7 +31,7 @@ class ClusterMenusTest : public QObject {
         QCOMPARE(m_fixture->profiles->save(profile), QString());
     }
 
-    /// The entries of a menu as it is when it opens.
+    /// Returns the entries that a menu shows when it opens.
     QStringList menuEntries(const char* name) {
         auto& menu = m_fixture->find<QMenu>(name);
         Q_EMIT menu.aboutToShow();
@@ -46,7 +46,7 @@ class ClusterMenusTest : public QObject {
         m_fixture->find<QMenu>(menu).actions()[entry]->trigger();
     }
 
-    /// Presses a button of the question that `ask` brings up.
+    /// Calls `trigger` and clicks `button` in the confirmation dialog that it opens.
     void answerDialog(const char* button, const std::function<void()>& trigger) {
         bool dialogOpened = false;
         QTimer::singleShot(0, this, [&dialogOpened, button] {
@@ -71,7 +71,7 @@ private Q_SLOTS:
         save("prod-eu", AccessMode::Join, true);
         const QStringList both{"blue: Peek", "prod-eu (production): Join"};
         QCOMPARE(menuEntries("savedMenu").mid(0, 2), both);
-        // Nobody has been there yet.
+        // Saving a profile does not make it recent.
         QVERIFY(!m_fixture->find<QMenu>("recentMenu").menuAction()->isEnabled());
         choose("savedMenu", 0);
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->isRunning(), kTimeoutMs);

@@ -14,17 +14,17 @@
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-/// Whatever cannot be pressed says why.
+/// Verifies that every disabled action and button has a tool tip with the reason.
 class DisabledReasonsTest : public QObject {
     Q_OBJECT
 
     std::unique_ptr<WindowFixture> m_fixture;
 
-    /// A menu as it is when it opens, and whatever opens from it.
+    /// Opens `menu` and its submenus, and collects the disabled actions that give no reason.
     static void checkMenu(QMenu& menu, QStringList& found) {
         Q_EMIT menu.aboutToShow();
         for (const QAction* action : menu.actions()) {
-            // Without a tooltip of its own an action gives its text; a title is no action.
+            // An action without a tool tip returns its text instead. Section titles are exempt.
             const bool lacksToolTip = action->toolTip() == QAction(action->text()).toolTip();
             if (!action->isEnabled() && action->isVisible() && !action->isSeparator() &&
                 action->objectName() != "faultTitle" && (lacksToolTip || !menu.toolTipsVisible())) {

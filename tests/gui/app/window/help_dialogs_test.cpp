@@ -16,7 +16,7 @@ class HelpDialogsTest : public QObject {
 
     QMainWindow m_window;
 
-    /// Reads every word of the dialog that `open` runs, then closes it by Escape.
+    /// Returns all label text of the dialog that `open` shows, and closes the dialog with Escape.
     QStringList collectDialogText(const std::function<void()>& open) {
         QStringList texts;
         QTimer::singleShot(0, &m_window, [&] {

@@ -22,7 +22,7 @@ using namespace swimscope;
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-/// Who has no mouse reaches everything by Tab, and sees where the focus is.
+/// Verifies that Tab reaches every control and that the focus is always visible.
 class KeyboardTest : public QObject {
     Q_OBJECT
 
@@ -43,13 +43,13 @@ class KeyboardTest : public QObject {
                widget.focusProxy() == nullptr;
     }
 
-    /// Keys have nothing to move in there.
+    /// An empty item view has no current item on which to show the focus.
     static bool isEmptyView(const QWidget& stop) {
         const auto* view = qobject_cast<const QAbstractItemView*>(&stop);
         return view != nullptr && view->model()->rowCount() == 0;
     }
 
-    /// What is painted where the focus is shows it.
+    /// Returns true if the widget is painted differently with and without the focus.
     static bool showsFocus(QWidget& stop) {
         QWidget& around = *stop.window();
         const QRect area = QRect(stop.mapTo(&around, QPoint()), stop.size()).adjusted(-2, -2, 2, 2);
@@ -62,7 +62,7 @@ class KeyboardTest : public QObject {
         return with != without;
     }
 
-    /// Tab by Tab, once around.
+    /// Tabs once through all controls of `root` and returns the violations found.
     static QStringList checkTabChain(const QString& context, QWidget& root) {
         root.activateWindow();
         if (!QTest::qWaitForWindowActive(&root)) {

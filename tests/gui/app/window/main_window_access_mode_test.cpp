@@ -33,7 +33,7 @@ class MainWindowAccessModeTest : public QObject {
     static void press(QWidget& parent, const char* button) {
         parent.findChild<QAbstractButton*>(QLatin1String(button))->click();
     }
-    /// Joins, after typing the name where it has to be typed.
+    /// Accepts the join confirmation, typing the cluster name if required.
     static void confirm(QWidget& question) {
         if (auto* name = question.findChild<QLineEdit*>("confirmTyped")) {
             name->setText("prod-eu");
@@ -59,7 +59,7 @@ class MainWindowAccessModeTest : public QObject {
     }
 
     Kind kind() const { return m_fixture->bridge->status().connectionState().kind; }
-    /// A member that anybody runs, and whom it joins.
+    /// Starts an independent node that joins `seeds`.
     void startPeer(const QStringList& seeds) {
         ConnectionSettings peerSettings;
         peerSettings.name = "somebody";
@@ -177,7 +177,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(level(), AccessMode::ObserveTcp, kTimeoutMs);
     }
 
-    /// Nobody can ping us where we say that we are.
+    /// The join is refused because peers cannot ping the advertised address.
     void refusedJoinCanBeOverridden() {
         startPeer({});
         ConnectionSettings settings;

@@ -58,7 +58,8 @@ private Q_SLOTS:
         header->hideSection(NodeTableModel::Loss);
         m_fixture->action("actionDetails").trigger();
         m_fixture->action("actionThemeDark").trigger();
-        // A remembered size never exceeds the screen, and the smallest screen here has 800 pixels.
+        // A restored size is limited to the screen, and the smallest test screen is 800 pixels
+        // wide.
         m_fixture->window->resize(780, 600);
         m_fixture->bridge->stop();
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().phase(), SessionStatus::Phase::Ended,
@@ -102,7 +103,7 @@ private Q_SLOTS:
         auto* leaveTicker = m_fixture->window->findChild<QTimer*>("leaveTicker");
         QVERIFY(leaveTicker != nullptr);
         m_fixture->window->close();
-        // A second has gone by, as the window counts them.
+        // Simulate one tick of the leave timer.
         QMetaObject::invokeMethod(leaveTicker, "timeout");
         m_fixture->window->close();
         QVERIFY(m_fixture->window->isVisible());
@@ -150,7 +151,7 @@ private Q_SLOTS:
         const QJsonArray rows = QJsonDocument::fromJson(file.readAll()).array();
         QCOMPARE(rows.size(), 1);
         QCOMPARE(rows[0].toObject()["node"].toString(), m_fixture->peer());
-        // The next one begins where this one went.
+        // The next export starts in the same directory.
         QString folder;
         QString name;
         QTimer::singleShot(0, m_fixture->window.get(), [&] {

@@ -45,8 +45,9 @@ using namespace swimscope;
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
 
-/// Every page, dialog, menu and drop-down in both languages and in a longer one, on a small and on
-/// a usual screen, with names as real clusters have them. QT_SCALE_FACTOR makes it a dense one.
+/// Checks every page, dialog, menu and drop-down for clipped text. It covers both languages and an
+/// artificially long one, a small and a typical screen, and realistic node names. Set
+/// QT_SCALE_FACTOR to test a high-DPI screen.
 class TextClippingTest : public QObject {
     Q_OBJECT
 
@@ -58,7 +59,8 @@ class TextClippingTest : public QObject {
 
     MainWindow& window() { return *m_fixture->window; }
 
-    /// Almost 70 characters, and what tells them apart stands in the middle; or an ordinary name.
+    /// Returns a node name of almost 70 characters with the number in the middle, or a short name
+    /// if tool tips do not count.
     std::string nodeName(int number) const {
         return m_tooltips == Tooltips::NotAllowed
                    ? "web-" + std::to_string(number)
@@ -73,7 +75,7 @@ class TextClippingTest : public QObject {
         }
     }
 
-    /// One line for each offence, after the test's name with the language.
+    /// Records one violation. QtTest prefixes the output with the test name and language.
     void addViolation(const QString& context, const QSize& size, const QString& message) {
         m_violations << QStringLiteral("%1x%2 %3: %4")
                             .arg(size.width())
@@ -99,7 +101,7 @@ class TextClippingTest : public QObject {
         QCOMPARE(m_violations.size(), 0);
     }
 
-    /// Reports to all models, as a session gives them.
+    /// Applies the events to all models, as a session would.
     void applyEvents(EventBuilder& events) {
         const auto reports = events.take();
         SessionBridge& bridge = *m_fixture->bridge;
@@ -208,10 +210,11 @@ class TextClippingTest : public QObject {
         open();
     }
 
-    /// A window manager leaves a dialog what the screen has.
+    /// Limits the dialog to the screen size, as a window manager would, and checks it.
     void checkDialog(const QString& context, QDialog& dialog) {
         constexpr int kTitleBar = 32;
-        // Until then the display may still tell of sizes that it had before it was laid out.
+        // Until the dialog is exposed, the display server may still report sizes from before the
+        // layout.
         QVERIFY(QTest::qWaitForWindowExposed(&dialog, kTimeoutMs));
         dialog.resize(dialog.size().boundedTo(m_screen - QSize(0, kTitleBar)));
         checkWidget(context, dialog);
@@ -255,7 +258,7 @@ class TextClippingTest : public QObject {
         menu.close();
     }
 
-    /// Where it is opened by the menu key.
+    /// Opens the widget's context menu as the Menu key would, and checks it.
     void checkContextMenu(QWidget& widget) {
         bool checked = false;
         QTimer::singleShot(0, this, [this, &checked] {
@@ -392,7 +395,7 @@ private Q_SLOTS:
         verifyNoViolations();
     }
 
-    /// As most see it: a name that everybody can read at once, and what runs for a year already.
+    /// With short node names, as in most clusters, all text must be readable without tool tips.
     void typicalPagesFitWithoutToolTips() {
         QFETCH_GLOBAL(bool, longer);
         if (longer) {

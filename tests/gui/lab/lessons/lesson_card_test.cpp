@@ -42,7 +42,7 @@ class LessonCardTest : public QObject {
     }
     const std::shared_ptr<const sim::Script> m_script = lessonScript();
 
-    /// Halted at the question.
+    /// Feeds the model frames up to the lesson's question and pauses there.
     static void runToQuestion(LabModel& model, const std::shared_ptr<const sim::Script>& script) {
         model.setFrame(lessonFrame(script, 4, true));
         model.setFrame(lessonFrame(script, 5, true));

@@ -36,7 +36,7 @@ struct MapPointerFixture {
         }
         QTest::mouseRelease(&map, button, modifiers, path.last());
     }
-    /// Round the right half of a ring.
+    /// Returns a lasso path around the right half of the ring.
     QList<QPoint> rightHalf() const {
         return {{305, 5}, {595, 5}, {595, 495}, {305, 495}, {305, 6}};
     }

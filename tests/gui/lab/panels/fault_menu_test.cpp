@@ -68,7 +68,8 @@ private Q_SLOTS:
         QVERIFY(findAction(menu, "faultCutBoth").isEnabled());
     }
 
-    /// What real programs cannot be made to do is not offered and then refused.
+    /// Faults that only the simulator supports must be disabled up front, not rejected after a
+    /// click.
     void liveLabDisablesSimulationOnlyFaults() {
         LabModel model;
         auto frame = labFrame(3);

@@ -22,7 +22,7 @@ namespace base = swimscope::base;
 namespace diagnosis = swimscope::diagnosis;
 namespace sim = swimscope::sim;
 
-/// Two nodes of ours, and two guests of whom one has gone.
+/// Builds a live frame with two lab nodes and two external nodes, one of which has left.
 std::shared_ptr<sim::LabFrame> liveLabFrame(bool toNetwork) {
     auto frame = labFrame(4);
     frame->live = true;

@@ -21,7 +21,7 @@ namespace base = swimscope::base;
 namespace sim = swimscope::sim;
 using std::chrono::milliseconds;
 
-/// A ping from the first to the second, 20 ms before it arrives.
+/// Builds a frame that inspects a ping from node 1 to node 2, 20 ms before it arrives.
 std::shared_ptr<sim::LabFrame> frameWithInspection(bool inFlight) {
     auto frame = labFrame(3);
     auto inspection = std::make_shared<sim::LabInspection>();

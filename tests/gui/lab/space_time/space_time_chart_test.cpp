@@ -37,7 +37,7 @@ struct ChartFixture {
         chart.setWindow(instantFromSeconds(0), seconds(5));
         chart.show();
     }
-    /// The middle of the first arrow of that kind.
+    /// Returns the midpoint of the first arrow with the given role.
     QPointF arrowMidpoint(ArrowRole role) {
         for (const auto& arrow : chart.digest().arrows) {
             if (arrow.role == role) {

@@ -36,7 +36,7 @@ private Q_SLOTS:
         chart.setTrace(suspicionAndRefutation());
         auto* list = side.findChild<QListWidget*>("spaceTimeSteps");
         QVERIFY(list->count() >= 5);
-        // That it is cut off held before the window began.
+        // The node was cut off before the window began, so that event is not listed.
         for (int row = 0; row < list->count(); ++row) {
             QVERIFY(!list->item(row)->text().contains(QStringLiteral("cut off")));
         }
@@ -47,7 +47,7 @@ private Q_SLOTS:
             }
         }
         QVERIFY(lost >= 0);
-        // What is too long for its line loses its middle, and not the word that says so.
+        // Long rows are elided in the middle so that the trailing "lost" stays visible.
         QCOMPARE(list->textElideMode(), Qt::ElideMiddle);
         list->setCurrentRow(lost);
         QVERIFY(chart.currentArrow() >= 0);

@@ -21,7 +21,7 @@ sim::RecordedAction makeAction(int second, const char* line) {
     return {{0, base::Instant(seconds(second))}, *sim::readAction(line)};
 }
 
-/// The first branch, and one that left it at 12 s and killed n-0003.
+/// Builds a frame with the root branch and a child that forks at 12 s and kills n-0003.
 std::shared_ptr<sim::LabFrame> forkedFrame(sim::BranchId current) {
     auto frame = labFrame(3);
     sim::LabBranch first{1,

@@ -25,7 +25,7 @@ namespace sim = swimscope::sim;
 
 constexpr int kBarTimeoutMs = 60000;
 
-/// A page with nothing but the bar.
+/// Test page that contains only a TimeBar.
 struct BarPage {
     explicit BarPage(int width) {
         auto* column = new QVBoxLayout(&page);

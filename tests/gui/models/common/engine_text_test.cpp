@@ -9,7 +9,7 @@
 using namespace swimscope;
 using namespace swimscope::gui;
 
-/// A language of three sentences.
+/// A translator with Chinese text for a few engine templates.
 class StubTranslator final : public QTranslator {
 public:
     QString translate(const char* context, const char* source, const char*,

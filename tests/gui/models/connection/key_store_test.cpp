@@ -89,7 +89,7 @@ private Q_SLOTS:
     }
 
     void worksWithoutSystemKeyring() {
-        // An address on which no bus listens: what a machine without a desktop has.
+        // Use an address with no bus, as on a headless host.
         qputenv("DBUS_SESSION_BUS_ADDRESS", "unix:path=/nonexistent/bus");
         KeyStore store(makeKeyring());
         QSignalSpy warned(&store, &KeyStore::warningChanged);

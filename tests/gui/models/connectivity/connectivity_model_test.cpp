@@ -185,7 +185,7 @@ private Q_SLOTS:
         QVERIFY(!model.failure().empty());
     }
 
-    /// What was measured before somebody fell silent is no present link, and nothing odd.
+    /// A result from before a node stopped responding is neither current nor an anomaly.
     void linksOfDownNodeAreStale() {
         ConnectivityModel model;
         EventBuilder events;

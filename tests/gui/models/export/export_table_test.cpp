@@ -15,7 +15,7 @@ using namespace swimscope::gui;
 class ExportTableTest : public QObject {
     Q_OBJECT
 
-    /// A table of texts, one a row.
+    /// Returns a single-column table with one row per cell.
     static ExportTable makeTable(const std::vector<QVariant>& cells) {
         return makeExportTable(
             QStringLiteral("words"),
@@ -89,7 +89,7 @@ private Q_SLOTS:
         const auto view = [](const char* text) { return swimscope::base::asBytes(text); };
         QCOMPARE(exportPrintable(view("hello")).toString(), QStringLiteral("hello"));
         QVERIFY(!exportHex(view("hello")).isValid());
-        // What turns a line round is seen.
+        // The right-to-left override character is escaped.
         QCOMPARE(exportPrintable(view("a\u202eb")).toString(), QStringLiteral("a\\xe2\\x80\\xaeb"));
         QVERIFY(!exportPrintable(view("\x01\xff")).isValid());
         QCOMPARE(exportHex(view("\x01\xff")).toString(), QStringLiteral("01ff"));

@@ -9,7 +9,7 @@ using namespace swimscope::gui;
 class FilterTokensTest : public QObject {
     Q_OBJECT
 
-    /// Tokens in a readable form: field, comparison and value between angle brackets.
+    /// Tokenizes `text` and formats each term as field, comparison and value in angle brackets.
     static QString formatTokens(const QString& text) {
         QString line;
         for (const FilterToken& token : tokenizeFilter(text).tokens) {

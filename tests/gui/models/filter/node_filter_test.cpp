@@ -13,7 +13,8 @@ class NodeFilterTest : public QObject {
 
     static constexpr qint64 kNow = 1000000;
 
-    /// A suspect database in zone b, 60 ms away, last heard 12 s ago, on whom 2 of 3 agree.
+    /// Returns a suspect node in zone b with a 60 ms RTT, last seen 12 s ago, on which 2 of 3
+    /// observers agree.
     static NodeRecord makeDatabaseNode() {
         NodeRecord record;
         record.name = QStringLiteral("db-3");

@@ -22,7 +22,8 @@ std::shared_ptr<const MemberViewsSnapshot> makeSnapshot(LabMemberViews& lab,
     return lab.buildSnapshot(frame, std::chrono::system_clock::now());
 }
 
-/// The first `split` nodes hold the others dead, and the other way round.
+/// Returns a frame in which the first `split` nodes and the remaining nodes report each other as
+/// dead.
 std::shared_ptr<sim::LabFrame> makePartitionedFrame(int nodes, int split) {
     auto frame = labFrame(nodes);
     ReportedStates states;

@@ -59,7 +59,7 @@ private Q_SLOTS:
         QCOMPARE(count(ArrowRole::Probe), 2);
         QCOMPARE(count(ArrowRole::Suspicion), 1);
         QCOMPARE(count(ArrowRole::Alive), 1);
-        // A lost one ends where it would have come to.
+        // A lost message ends at its expected arrival time.
         const auto lost = std::find_if(
             layout.arrows.begin(), layout.arrows.end(),
             [&trace](const TraceArrow& arrow) { return trace->messages[arrow.message].lost; });
@@ -76,7 +76,7 @@ private Q_SLOTS:
         sim::TraceMessage again = *original;
         *again.arrival += std::chrono::milliseconds(1);
         trace.messages.push_back(again);
-        // News of others that comes to the subject.
+        // Add gossip about other nodes that is sent to the subject.
         again.update.reset();
         again.aboutSubject = true;
         again.kind = sim::MessageKind::Gossip;

@@ -18,7 +18,7 @@ namespace swim = swimscope::swim;
 
 namespace {
 
-/// A language that is easily told from English.
+/// A translator that converts all text to uppercase, so that translated text is easy to detect.
 class UppercaseTranslator final : public QTranslator {
 public:
     QString translate(const char*, const char* text, const char*, int) const override {

@@ -17,7 +17,7 @@ namespace swim = swimscope::swim;
 class EventTextTest : public QObject {
     Q_OBJECT
 
-    /// The only report of a story as "kind / node / detail / source / severity".
+    /// Formats the last event as "kind / node / detail / source / severity".
     static QString line(EventBuilder& events) {
         const auto result = makeEventLine(events.take().back(), QStringLiteral("me"));
         if (!result) {

@@ -113,7 +113,8 @@ private Q_SLOTS:
                       MemberViewBuilder("c").add("a")});
         applyAndRefresh(model, events);
         const ExportTable cells = model.exportRows({model.rowOf("b")});
-        // Another thread may still write it when the model shows another cluster.
+        // The exported table must stay valid after the model is cleared, since another thread may
+        // still be writing it.
         model.clear();
         const QJsonArray json = QJsonDocument::fromJson(toJson(cells).toUtf8()).array();
         QCOMPARE(json.size(), 2);

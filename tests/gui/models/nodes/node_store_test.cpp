@@ -85,7 +85,8 @@ private Q_SLOTS:
         QCOMPARE(node("me").state(), MemberState::Alive);
     }
 
-    /// Whoever lowers the contact level and joins again is held as left by others for a moment.
+    /// After switching to Observe mode and joining again, peers briefly still report the local node
+    /// as left.
     void rejoinedLocalNodeIgnoresStaleLeftVerdict() {
         EventBuilder events;
         const auto reportByPeer = [&events](poller::ReportedState state) -> EventBuilder& {
@@ -343,7 +344,7 @@ private Q_SLOTS:
         applyEvents(addPollRound(events, {MemberViewBuilder("me").add("me").add("x")}));
         QVERIFY(node("stranger").pendingRemoval);
         QVERIFY(node("me").isLocal && !node("x").isPolled);
-        // Its word alone is no verdict, but when it would end in death only it knows.
+        // A local suspicion does not change the verdict, but it supplies the suspicion deadline.
         applyEvents(events.suspected("x", "me", 4000).probeAcked("x", 2));
         QCOMPARE(node("x").state(), MemberState::Alive);
         QCOMPARE(node("x").suspicionDeadline.value(), kStart + 4000);

@@ -55,7 +55,7 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.joined("a").joined("b").joined("c").suspected("a", "b").reaped("c"));
         QCOMPARE(counts.count(), 1);
-        // The forgotten one is a row like the others.
+        // The reaped node still has a row and is counted.
         QCOMPARE(m_model->countByState(MemberState::Alive), 2);
         QCOMPARE(m_model->countByState(MemberState::Suspect), 1);
         QCOMPARE(m_model->totalCount(), 3);
@@ -295,7 +295,7 @@ private Q_SLOTS:
         m_model->setFilter({});
         QSignalSpy changed(m_model.get(), &QAbstractItemModel::dataChanged);
         applyEvents(addPollRound(events, {MemberViewBuilder("e").add("y")}));
-        // All three counts are others now, and one signal says so.
+        // The agreement changed in all three rows, which takes a single signal.
         QCOMPARE(changed.count(), 1);
         QCOMPARE(changed[0].at(0).toModelIndex().row(), 0);
         QCOMPARE(changed[0].at(1).toModelIndex().row(), 2);

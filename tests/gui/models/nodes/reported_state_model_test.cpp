@@ -16,7 +16,8 @@ namespace poller = swimscope::poller;
 class ReportedStateModelTest : public QObject {
     Q_OBJECT
 
-    /// Somebody's table that was first read in that second, and what it says of x.
+    /// An observer's member list with its entry for node x, and the second at which it was first
+    /// polled.
     struct PolledView {
         MemberViewBuilder table;
         int second = 1;

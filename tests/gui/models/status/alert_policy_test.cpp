@@ -15,7 +15,7 @@ class AlertPolicyTest : public QObject {
     std::unique_ptr<AlertPolicy> m_policy;
     qint64 m_now = 0;
 
-    /// What is told in so many seconds while it is so, asked once a second.
+    /// Evaluates `status` once per second for `seconds` and returns the resulting alerts.
     QStringList collectAlerts(const StatusBuilder& status, int seconds, bool windowActive = false) {
         QStringList lines;
         for (int second = 0; second < seconds; ++second) {

@@ -14,7 +14,7 @@ using diagnosis::Severity;
 class ClusterHeadlineTest : public QObject {
     Q_OBJECT
 
-    /// Noon of today, so that no time falls on another day.
+    /// Returns a clock set to noon today, so that no test time falls on another day.
     static WallClock noon() {
         return {base::Instant{}, QDateTime(QDate::currentDate(), QTime(12, 0)).toMSecsSinceEpoch()};
     }

@@ -41,7 +41,7 @@ class ConnectionDialogProfilesTest : public QObject {
     }
     QLineEdit& edit(const char* name) { return find<QLineEdit>(name); }
     void press(const char* name) { find<QAbstractButton>(name).click(); }
-    /// Row 0 is the new connection; the saved ones follow by name.
+    /// Selects a row. Row 0 is the new connection; saved profiles follow, sorted by name.
     void selectRow(int row) { find<QListWidget>("profileList").setCurrentRow(row); }
     static QString key(char c = 'k') { return QString::fromLatin1(QByteArray(32, c).toBase64()); }
     void open() {

@@ -63,7 +63,7 @@ private Q_SLOTS:
         QCOMPARE(view.rowContext().members.value(0), QStringLiteral("h"));
         QVERIFY(toJson(view.plainRows(TablePage::Rows::Selected)).contains("\"warning\""));
         QCOMPARE(view.plainRows(TablePage::Rows::Visible).count, 2);
-        // Another one comes; the chosen one stays chosen.
+        // The selection must survive the arrival of another finding.
         model.apply(
             builder.add(events::StatusUpdated{StatusBuilder().dead("f").dead("g").dead("h")})
                 .take());

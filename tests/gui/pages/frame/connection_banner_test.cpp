@@ -38,7 +38,7 @@ class ConnectionBannerTest : public QObject {
         state.kind = events::ConnectionState::Kind::Joined;
         state.listedBy = listedBy;
         state.observerCount = of;
-        // Just now, so that no date makes it longer.
+        // Use the current time so that the text contains no date.
         EventBuilder builder;
         state.since = builder.instant() +
                       std::chrono::milliseconds(QDateTime::currentMSecsSinceEpoch() - kStart);
@@ -187,7 +187,7 @@ private Q_SLOTS:
         QVERIFY2(text.startsWith("as laptop-7f3a since "), qPrintable(text));
         QVERIFY2(text.endsWith("listed by 3 of 4: they probe you and see you go"),
                  qPrintable(text));
-        // Where nobody could be read there is no number to tell.
+        // The count is omitted if no member list could be fetched.
         becomeMember(0, 0);
         QVERIFY2(!description().contains("listed"), qPrintable(description()));
     }
@@ -203,7 +203,7 @@ private Q_SLOTS:
         QVERIFY2(description().contains("04</b>") && !description().contains(name),
                  qPrintable(description()));
         QVERIFY(m_banner->findChild<QLabel*>("stripClause")->toolTip().contains(name));
-        // Where not even that is enough no word is cut.
+        // If eliding the name is not enough, the text is cut at a word boundary.
         m_banner->resize(520, m_banner->height());
         const QString last = description().chopped(1).section(' ', -1);
         QVERIFY2(description().endsWith(QChar(0x2026)), qPrintable(description()));

@@ -64,7 +64,7 @@ private Q_SLOTS:
         QCOMPARE(connectionTextFor(Kind::Alone), member);
         QCOMPARE(connectionTextFor(Kind::Joining), QStringLiteral("joining as scope"));
         QCOMPARE(connectionTextFor(Kind::Refused), QStringLiteral("not a member"));
-        // Whom nobody takes in reads the cluster, and is still no member.
+        // A node whose join was refused keeps polling the cluster but is still not a member.
         m_status.apply(addPollRound(builder, {MemberViewBuilder("a").add("a")}).take());
         QCOMPARE(label("statusWho").text(), QStringLiteral("not a member"));
         QCOMPARE(connectionTextFor(Kind::Offline), QStringLiteral("no network"));

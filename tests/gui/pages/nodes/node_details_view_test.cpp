@@ -116,7 +116,7 @@ private Q_SLOTS:
         QCOMPARE(list->model()->rowCount(), 3);
         QCOMPARE(list->model()->index(0, 0).data().toString(), QStringLiteral("c"));
         QVERIFY(text("accusersValue").contains("c suspects it (by its table)"));
-        // Nothing was measured, so there is nothing to show of round trips.
+        // The round-trip section is hidden because nothing was measured.
         QVERIFY(m_view->findChild<QWidget*>("rttSection")->isHidden());
         QSignalSpy requested(m_view.get(), &NodeDetailsView::memberViewRequested);
         list->setCurrentIndex(list->model()->index(0, 0));

@@ -30,7 +30,7 @@ class NodeTableViewTest : public QObject {
             {{"role", "consul"}, {"dc", "dc1"}, {"build", "1.17.2:48f3e1e5"}, {"id", "a-b-c"}});
         return {meta.begin(), meta.end()};
     }
-    /// Opens the menu of columns, does `act` with it, closes it.
+    /// Opens the column menu, calls `act` with it and closes it.
     void withColumnMenu(const std::function<void(QMenu&)>& act) {
         bool opened = false;
         QTimer::singleShot(0, m_view.get(), [&] {
@@ -103,7 +103,7 @@ private Q_SLOTS:
                 header.sectionViewportPosition(kSuspectedBy) + header.sectionSize(kSuspectedBy);
             return header.viewport()->mapTo(m_view.get(), QPoint(right - 1, header.height() / 2));
         };
-        // Through the window, as a hand does it.
+        // Send the events through the window, like real mouse input.
         QWindow* window = m_view->windowHandle();
         const QPoint from = edge();
         const int given = m_view->columnWidth(kSuspectedBy);

@@ -72,7 +72,7 @@ private Q_SLOTS:
         QCOMPARE(field().property("validity").toString(), QStringLiteral("incomplete"));
         QVERIFY(m_view->findChild<QLabel*>("filterError")->text().contains("suspect"));
         QCOMPARE(m_model->rowCount(), 2);
-        // On the way there the word is no search for nothing either.
+        // A partly typed field name also counts as incomplete, not as a search without matches.
         field().setText("stat");
         QCOMPARE(field().property("validity").toString(), QStringLiteral("incomplete"));
         QVERIFY(m_view->findChild<QLabel*>("filterError")->text().contains("state:"));

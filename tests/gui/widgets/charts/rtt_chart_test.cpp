@@ -50,7 +50,7 @@ private Q_SLOTS:
     }
 
     void fitsLongAxisLabels() {
-        // What is painted beyond the left edge of a wider ground would be cut from the chart.
+        // Ink in the leftmost pixel column would mean that an axis label is clipped.
         RttChart chart;
         chart.resize(300, chart.height());
         for (const double rtt : {0.03, 3.0, 1500.0, 30000.0}) {

@@ -12,7 +12,7 @@ using namespace swimscope::gui::test;
 class IconsTest : public QObject {
     Q_OBJECT
 
-    /// All but the application's mark, which has colours of its own.
+    /// Returns all icon names except the application icon, which has its own colors.
     static QStringList names() {
         QStringList result;
         for (const QString& file : QDir(":/swimscope/icons").entryList({"*.svg"})) {
@@ -21,7 +21,7 @@ class IconsTest : public QObject {
         result.removeAll("swimscope");
         return result;
     }
-    /// Every pixel that is fully covered has the asked colour.
+    /// Counts the opaque pixels that have exactly the given color.
     static int countOpaquePixels(const QImage& image, const QColor& color) {
         int count = 0;
         for (int y = 0; y < image.height(); ++y) {

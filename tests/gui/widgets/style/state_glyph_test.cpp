@@ -11,7 +11,7 @@ namespace swim = swimscope::swim;
 class StateGlyphTest : public QObject {
     Q_OBJECT
 
-    /// The mark's form with no trace of its colour: every pixel that is not the ground.
+    /// Renders the glyph in grayscale so that only its shape is compared.
     static QImage renderGrayscale(Glyph glyph) {
         const QColor background = theme().surface;
         const QImage image = renderImage({28, 28}, background, [&](QPainter& painter) {

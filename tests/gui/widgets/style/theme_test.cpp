@@ -9,7 +9,7 @@
 using namespace swimscope::gui;
 using swimscope::gui::test::contrast;
 
-/// What ordinary text needs to be read by tired eyes.
+/// Minimum contrast ratio for normal text.
 constexpr double kMinContrast = 4.5;
 
 class ThemeTest : public QObject {

@@ -15,7 +15,8 @@ using namespace swimscope::gui::test;
 
 namespace {
 
-/// `edge` by `edge` cells with names of their numbers; remembers which were painted.
+/// Square matrix of `edge` by `edge` cells with numbered names. It records which cells were
+/// painted.
 class NumberMatrix final : public MatrixView {
 public:
     explicit NumberMatrix(int edge) : m_edge(edge) {}

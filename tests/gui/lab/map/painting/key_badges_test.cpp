@@ -20,7 +20,7 @@ namespace sim = swimscope::sim;
 
 constexpr QSize kBadgeMapSize{1000, 640};
 
-/// A ring in which each node has these keys.
+/// Renders the key badges of a ring in which every node has the given keys.
 QImage renderBadges(int nodes, const sim::LabKeys& keys, const QSize& area = kBadgeMapSize) {
     LabModel model;
     auto frame = labFrame(nodes);

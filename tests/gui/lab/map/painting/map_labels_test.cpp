@@ -35,7 +35,7 @@ private Q_SLOTS:
         QCOMPARE(labels.count(), std::size_t(20));
     }
 
-    /// They are higher than the letters of the window's own font.
+    /// Chinese glyphs are taller than those of the UI font.
     void chineseLabelsAreNotClipped() {
         LabModel model;
         auto frame = labFrame(3);

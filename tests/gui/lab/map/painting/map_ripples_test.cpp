@@ -48,7 +48,7 @@ private Q_SLOTS:
         scene.layout.arrangeRing(3, {600, 500}, 80);
         MapRipples ripples;
         ripples.add(std::vector<int>(1000, 1), 0);
-        // Who is gone by now is not drawn.
+        // Node 7 does not exist, so its ripple must not be painted.
         ripples.add({7}, 0);
         renderImage({600, 500}, theme().surface,
                     [&](QPainter& painter) { ripples.paint(painter, scene, 10); });
