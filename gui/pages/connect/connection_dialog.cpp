@@ -176,9 +176,9 @@ bool ConnectionDialog::isModified() const {
 void ConnectionDialog::selectProfile(const QString& id) {
     saveDraft();
     if (m_drafts.contains(id)) {
-        const ClusterProfile draft = m_drafts.take(id);
-        editProfile(draft);
-        m_form->setKeysEdited(true);
+        const Draft draft = m_drafts.take(id);
+        editProfile(draft.profile);
+        m_form->setKeysEdited(draft.keysEdited);
         validate();
     } else {
         const ClusterProfile* found = m_store.find(id);
@@ -189,7 +189,7 @@ void ConnectionDialog::selectProfile(const QString& id) {
 /// Remembers unsaved edits so that switching to another profile does not lose them.
 void ConnectionDialog::saveDraft() {
     if (m_baseline.id.isEmpty() || isModified()) {
-        m_drafts[m_baseline.id] = profile();
+        m_drafts[m_baseline.id] = {profile(), m_form->areKeysEdited()};
     }
 }
 

@@ -68,8 +68,12 @@ private:
 
     ProfileStore& m_store;
     KeyStore& m_vault;
+    struct Draft {
+        ClusterProfile profile;
+        bool keysEdited = false;
+    };
     /// Unsaved edits to other profiles since the dialog was opened, by profile ID.
-    QMap<QString, ClusterProfile> m_drafts;
+    QMap<QString, Draft> m_drafts;
     /// The profile as last loaded or saved, used to detect unsaved changes.
     ClusterProfile m_baseline;
 

@@ -9,6 +9,7 @@
 
 #include "gui/models/connection/key_store.h"
 #include "gui/pages/connect/mode_selector.h"
+#include "gui/pages/connect/profile_list.h"
 #include "tests/gui/support/fake_keyring.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
@@ -113,6 +114,31 @@ private Q_SLOTS:
         QCOMPARE(settings.app, QStringLiteral("serf"));
         QCOMPARE(settings.timing, QStringLiteral("local"));
         QCOMPARE(settings.demoNodes, 0);
+    }
+
+    void savingRestoredDraftKeepsKeysInLockedKeyring() {
+        FakeKeyringStore keyring;
+        ClusterProfile profile;
+        profile.name = "locked";
+        profile.settings.seeds = QStringList{"a:1"};
+        QTemporaryDir directory;
+        ProfileStore store(directory.path());
+        QCOMPARE(store.save(profile), QString());
+        KeyStore writer(std::make_unique<FakeKeyring>(keyring));
+        writer.keep(profile.id, {QByteArray(16, 'k')});
+        QTRY_COMPARE(keyring.entries.size(), 1);
+        keyring.forcedResult = SecretService::Status::Denied;
+
+        KeyStore locked(std::make_unique<FakeKeyring>(keyring));
+        ConnectionDialog dialog(store, locked);
+        dialog.editProfile(profile);
+        dialog.findChild<QLineEdit*>("seedsEdit")->setText("b:1");
+        auto& profiles = *dialog.findChild<ProfileList*>();
+        Q_EMIT profiles.profileSelected(QString());
+        Q_EMIT profiles.profileSelected(profile.id);
+        dialog.findChild<QPushButton*>("saveButton")->click();
+        QCOMPARE(store.find(profile.id)->settings.seeds, QStringList{"b:1"});
+        QCOMPARE(keyring.entries.size(), 1);
     }
 
     void loadsGivenProfile() {
