@@ -8857,8 +8857,8 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>认为已失效：</translation>
         </message>
         <message>
-            <source>%1 nodes: %2 alive, %3 suspect, %4 dead, %5 left, %6 unknown</source>
-            <translation>%1 个节点：%2 存活，%3 可疑，%4 失效，%5 已离开，%6 未知</translation>
+            <source>%1 nodes: %2 alive, %3 suspect, %4 dead, %5 left, %6 disputed, %7 unknown</source>
+            <translation>%1 个节点：%2 存活，%3 可疑，%4 失效，%5 已离开，%6 有争议，%7 未知</translation>
         </message>
         <message>
             <source>; </source>

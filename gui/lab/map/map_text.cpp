@@ -185,17 +185,19 @@ QList<MapText::CountLine> MapText::countLines(const MapScene& scene) {
 }
 
 QString MapText::summary(const MapScene& scene) {
-    std::array<int, 5> counts{};
+    std::array<int, kMemberStates.size()> counts{};
     for (int i = 0; i < scene.count(); ++i) {
         ++counts[static_cast<std::size_t>(scene.nodeStyle(i).shape)];
     }
-    const QString nodes = tr("%1 nodes: %2 alive, %3 suspect, %4 dead, %5 left, %6 unknown")
-                              .arg(scene.count())
-                              .arg(counts[0])
-                              .arg(counts[1])
-                              .arg(counts[2])
-                              .arg(counts[3])
-                              .arg(counts[4]);
+    const QString nodes =
+        tr("%1 nodes: %2 alive, %3 suspect, %4 dead, %5 left, %6 disputed, %7 unknown")
+            .arg(scene.count())
+            .arg(counts[0])
+            .arg(counts[1])
+            .arg(counts[2])
+            .arg(counts[3])
+            .arg(counts[4])
+            .arg(counts[5]);
     const QStringList links = FaultFormatter::activeFaults(scene.model);
     return (QStringList{nodes} + links).join(tr("; "));
 }

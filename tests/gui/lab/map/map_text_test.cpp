@@ -122,6 +122,16 @@ private Q_SLOTS:
         }
     }
 
+    void summaryCountsUnknownNodes() {
+        auto frame = labFrame(20);
+        frame->nodes[6].reportedState.reset();
+        LabModel model;
+        model.setFrame(frame);
+        MapScene scene(model);
+        scene.layout.arrangeRing(20, {600, 400}, 80);
+        QVERIFY(MapText::summary(scene).contains(QStringLiteral("0 disputed, 1 unknown")));
+    }
+
     void summarizesMap() {
         LabModel model;
         model.setFrame(suspectFrame());
