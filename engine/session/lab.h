@@ -30,7 +30,7 @@ struct LabSettings {
     std::string label;
     bool converged = true;
     sim::Link link;
-    /// Options for all nodes, with names and values in script syntax (engine/sim/README.md):
+    /// Options for all nodes, with names and values in script syntax (docs/simulator.md):
     /// {"suspicionMult", "6"}, {"buddySystem", "no"}, {"gossipNodes", "2"}.
     std::map<std::string, std::string> options;
     /// Lab script. It replaces all settings above except `nodes` and `seed`.

@@ -24,7 +24,7 @@ struct Timings {
 };
 
 /// Metrics of a node. Counters are cumulative since the start unless marked as gauges.
-/// engine/parity.md lists the corresponding memberlist metric names.
+/// docs/parity.md lists the corresponding memberlist metric names.
 struct Counters {
     std::uint64_t packetsIn = 0;
     std::uint64_t packetsOut = 0;

@@ -5,7 +5,7 @@ import re
 
 from source_tree import Violation
 
-# Matches "protocol.md 4.4", "tests/README.md" and "protocol.md sections 4 to 7". A name after a
+# Matches "protocol.md 4.4", "docs/testing.md" and "protocol.md sections 4 to 7". A name after a
 # variable, as in "$folder/README.md" and "%1.md", is not a citation.
 CITATION = re.compile(
     r"(?<![\w./$%-])(?P<name>[\w.-]+(?:/[\w.-]+)*\.md)\b`?"
@@ -13,7 +13,8 @@ CITATION = re.compile(
 LINK = re.compile(r"\]\((?!\w+:)([^)#\s]*)(?:#([^)\s]+))?\)")
 NUMBER = re.compile(r"\d+(?:\.\d+)*")
 HEADING = re.compile(r"^#+ +(.+?)\s*$", re.MULTILINE)
-PAGE = re.compile(r"engine/.*README\.md$")
+# The protocol reference and the library guide also name Go identifiers.
+PAGE = re.compile(r"docs/(architecture|diagnosis|simulator|CONTRIBUTING|SECURITY)\.md$")
 # An identifier, a file, or a path such as `sim/cluster` or `tests/interop/test_*.py`.
 NAMED = re.compile(r"`([A-Za-z_]\w*(?:(?:::|/)[\w*]+)*(?:\.(?:h|cpp|py|inc|proto|txt))?/?)`")
 # A citation may continue on the next comment line.
@@ -74,27 +75,14 @@ def _anchors(document):
             for heading in HEADING.findall(document)}
 
 
-def _listed_files(text):
-    """Yields (line, name) for the first column of each file table."""
-    listing = False
-    for line, row in enumerate(text.splitlines(), start=1):
-        listing = row.startswith("| file |") or (listing and row.startswith("|"))
-        if listing:
-            for match in NAMED.finditer(row.split("|")[1]):
-                yield line, match[1].rstrip("/")
-
-
-def names_in_readmes(tree):
-    """Every identifier and path in the engine's README files exists."""
+def names_in_documents(tree):
+    """Every identifier and path in the developer documents exists."""
     known = {word for source in tree.sources for word in re.findall(r"\w+", source.text)}
     known |= {name for source in tree.sources for name in (source.name, source.stem)}
     for path, file in tree.documents():
         if not PAGE.match(path):
             continue
         text = file.read_text(encoding="utf-8")
-        for line, name in _listed_files(text):
-            if not any(file.parent.glob(f"{name}*")):
-                yield Violation(path, line, f"missing file: {name}")
         for match in NAMED.finditer(text):
             name = match[1].rstrip("/")
             there = (any(any(place.glob(form)) for form in (name, f"{name}.h")

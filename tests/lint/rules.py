@@ -2,7 +2,7 @@
 
 import re
 
-from citations import citations, names_in_readmes
+from citations import citations, names_in_documents
 from class_sizes import class_sizes
 from source_tree import Violation
 from terms import chinese_terms
@@ -83,7 +83,7 @@ PARITY_SECTIONS = [f"1.{number}" for number in range(1, 8)]
 PARITY_HEADING = re.compile(r"## (1\.\d) .*\((\d+) rows\)$")
 PARITY_ROW = re.compile(r"\| (1\.\d)\.(\d+) \|([^|]*)\|([^|]*)\| ?([^|]*?) ?\|$")
 # A row that does not apply gives a reason instead of a test.
-PARITY_REASON = re.compile(r"Not for us: (?:\S+ ){5,}\S+\.$")
+PARITY_REASON = re.compile(r"Not applicable: (?:\S+ ){5,}\S+\.$")
 
 COLOR = re.compile(
     r'"[^"\n]*#(?:[0-9a-fA-F]{8}|[0-9a-fA-F]{6}|[0-9a-fA-F]{3,4})\b'
@@ -267,7 +267,7 @@ def unique_test_addresses(tree):
 
 def parity_table(tree):
     """Each row of the memberlist feature table names an existing source file and test."""
-    path = "engine/parity.md"
+    path = "docs/parity.md"
     file = tree.root / path
     lines = file.read_text(encoding="utf-8").splitlines() if file.exists() else []
     tests = _named_tests(tree)
@@ -378,4 +378,4 @@ RULES = [layers, gui_layers, full_include_paths, libraries, qt_free_engine, no_t
          no_clocks_below_session, ordered_iteration, class_sizes, colors_in_theme,
          no_change_event_overrides, no_raw_prefetch, close_on_exec_sockets, no_work_markers, no_retired_names,
          no_skipped_tests, no_sleeping_tests, unique_test_addresses, parity_table, citations,
-         names_in_readmes, engine_translations, gui_translations, chinese_terms]
+         names_in_documents, engine_translations, gui_translations, chinese_terms]

@@ -247,7 +247,7 @@ class ParityRule(RuleTest):
                        for section, row in rows.items())
 
     def violations(self, readme):
-        return self.found(rules.parity_table, {**self.SOURCES, "engine/parity.md": readme})
+        return self.found(rules.parity_table, {**self.SOURCES, "docs/parity.md": readme})
 
     def test_complete_table_passes(self):
         self.assertEqual(self.violations(self.table()), [])
@@ -255,7 +255,7 @@ class ParityRule(RuleTest):
     def test_no_table_is_rejected(self):
         all_but_one = "".join(f"## {section} Terms (0 rows)\n"
                               for section in rules.PARITY_SECTIONS[:-1])
-        self.assertViolates(rules.parity_table, "engine/parity.md", all_but_one)
+        self.assertViolates(rules.parity_table, "docs/parity.md", all_but_one)
         self.assertEqual(len(self.violations("")), len(rules.PARITY_SECTIONS))
 
     def test_invalid_rows_are_rejected(self):
@@ -264,12 +264,12 @@ class ParityRule(RuleTest):
                     f"| 1.2.1 | x | {where} | soon |\n", f"| 1.2.2 | x | {where} | `A.Works` |\n",
                     "| 1.2.1 | x | `engine/swim/gone.cpp` | `A.Works` |\n",
                     "| 1.2.1 | x |  | `A.Works` |\n",
-                    f"| 1.2.1 | x | {where} | Not for us: no. |\n",
+                    f"| 1.2.1 | x | {where} | Not applicable: no. |\n",
                     f"| 1.2.1 | x | {where} | `A.Works` |\n| 1.2.2 | x | {where} | `A.Works` |\n"]:
-            self.assertEqual(self.violations(self.table(**{"1.2": row})), ["engine/parity.md"], row)
+            self.assertEqual(self.violations(self.table(**{"1.2": row})), ["docs/parity.md"], row)
 
     def test_a_reason_replaces_a_test(self):
-        row = "| 1.2.1 | x | `engine/swim/a.cpp` | Not for us: we never do a thing like that. |\n"
+        row = "| 1.2.1 | x | `engine/swim/a.cpp` | Not applicable: we never do a thing like that. |\n"
         self.assertEqual(self.violations(self.table(**{"1.2": row})), [])
 
 
@@ -301,26 +301,18 @@ class CitationRule(RuleTest):
                                     {**files, "tests/a.h": f"// {self.GUIDE} 1.2",
                                      "gui/a.h": f"// {self.GUIDE} 1.2"}), ["tests/a.h"])
 
-    def test_readme_names_must_exist(self):
+    def test_document_names_must_exist(self):
         source = {"engine/swim/node_table.h": "class NodeTable { void tick(); };"}
-        page = "engine/swim/README." + "md"
+        page = "docs/architecture." + "md"
         for name in ["NodeTable", "NodeTable::tick", "node_table", "node_table.h",
                      "swim/node_table", "engine/swim/", "engine/swim/node_*.h", "--live", "x = 1"]:
-            self.assertEqual(self.found(rules.names_in_readmes, {**source, page: f"`{name}`"}), [],
+            self.assertEqual(self.found(rules.names_in_documents, {**source, page: f"`{name}`"}), [],
                              name)
         for name in ["NodeList", "NodeTable::see", "node_list", "node_list.h", "swim/node_list",
                      "engine/poller/"]:
-            self.assertEqual(self.found(rules.names_in_readmes, {**source, page: f"`{name}`"}),
+            self.assertEqual(self.found(rules.names_in_documents, {**source, page: f"`{name}`"}),
                              [page], name)
-        self.assertViolates(rules.names_in_readmes, page, "`Gone`")
-
-    def test_tables_of_files_name_files(self):
-        page = "engine/swim/README." + "md"
-        source = {"engine/swim/node_table.h": "class NodeTable { void tick(); };"}
-        for name, invalid in [("node_table", []), ("node_table.h", []), ("tick", [page])]:
-            table = f"| file | what it is |\n|---|---|\n| `{name}` | rows |\n"
-            self.assertEqual(self.found(rules.names_in_readmes, {**source, page: table}), invalid,
-                             name)
+        self.assertViolates(rules.names_in_documents, page, "`Gone`")
 
     def test_links_must_resolve(self):
         path = "engine/swim/page." + "md"

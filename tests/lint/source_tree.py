@@ -115,7 +115,7 @@ class Tree:
     def documents(self):
         """Returns (path, file) for each Markdown document, sorted by path."""
         files = [*self.root.glob("*.md")]
-        for top in (*ROOTS, "resources"):
+        for top in (*ROOTS, "docs", "resources"):
             files += (self.root / top).rglob("*.md")
         return sorted((file.relative_to(self.root).as_posix(), file) for file in files)
 

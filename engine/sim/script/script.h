@@ -15,7 +15,7 @@
 #include "engine/sim/script/assertion.h"
 #include "engine/sim/script/cue.h"
 
-/// The simulation script format. Its grammar is documented in engine/sim/README.md.
+/// The simulation script format. Its grammar is documented in docs/simulator.md.
 namespace swimscope::sim {
 
 /// A text keyed by language: "" is English and "zh_CN" is Simplified Chinese.
