@@ -8,9 +8,11 @@ namespace swimscope::apps {
 
 namespace {
 
-/// ID of all commands issued by the protocol. Their results are filtered out.
+/// Command ID used for all commands that the application protocol issues. The results of these
+/// commands are not emitted.
 constexpr swim::CommandId kInternal = 0;
-/// Maximum number of event and command iterations per input, to prevent an endless loop.
+/// Maximum number of times per input that events are passed to the protocol and the resulting
+/// commands are run. The limit prevents an endless loop.
 constexpr int kMaxRounds = 32;
 
 swim::Options withDelegateVersion(swim::Options options, const AppProtocol& protocol) {

@@ -28,8 +28,8 @@ enum class Application : std::uint8_t {
     Dskit,
 };
 
-/// Returns the application of the node `name`. `stateName` is the cluster's userStateName(); any
-/// other value stands for plain memberlist.
+/// Returns the application that runs on the node `name`. `stateName` is the result of
+/// userStateName() for the cluster. An unrecognized value means plain memberlist.
 Application detectApplication(std::string_view name, const MemberRole& role,
                               std::string_view stateName);
 

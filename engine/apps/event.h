@@ -68,7 +68,8 @@ struct QueryReceived {
     std::string name;
     std::string from;
     std::string summary;
-    /// Set for a name conflict vote on the local node's name: the address of the other claimant.
+    /// Address of another node that claims the local node's name. Set only if the query is a vote
+    /// on that name conflict.
     std::optional<base::Endpoint> conflictsWith = std::nullopt;
 };
 

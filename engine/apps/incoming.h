@@ -5,10 +5,10 @@
 
 namespace swimscope::apps {
 
-/// Converts a received user message into an AppMessage event. Decodes Swimscope envelopes and
-/// passes other messages through, except that payloads with gossip keys are blanked. Drops
-/// duplicate envelopes. If the envelope requests it, rebroadcasts the message on first receipt so
-/// that it reaches nodes its sender never contacts.
+/// Converts a received user message into an AppMessage event. Swimscope envelopes are decoded, and
+/// duplicate envelopes are dropped. Other messages are passed through, but a payload that contains
+/// gossip keys is blanked. If an envelope requests a rebroadcast, it is rebroadcast on first
+/// receipt, so that it reaches nodes that the sender never contacts.
 void handleUserMessage(const swim::MessageReceived& received, SeenIds& seen, AppOutput& out);
 
 }  // namespace swimscope::apps

@@ -34,7 +34,7 @@ MemberRole describeGeneric(const char* product, const Tags& tags, const std::str
     return member;
 }
 
-/// Quotes `word` for a POSIX shell. Unprintable bytes need the $'...' syntax of bash and zsh.
+/// Quotes `argument` for a POSIX shell. Unprintable bytes need the $'...' syntax of bash and zsh.
 std::string shellQuote(std::string_view argument) {
     constexpr std::string_view kPlain =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.:-@%+/";

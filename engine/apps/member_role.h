@@ -35,8 +35,9 @@ struct MemberRole {
 /// agent/consul, setupSerf; nomad/server.go, setupSerf; protocol.md 8.6 and 8.7).
 MemberRole describeMember(base::BytesView meta);
 
-/// Returns true if the member belongs to a servers-only pool: Nomad's, or Consul's WAN pool, where
-/// names have the form "db-1.dc1" (protocol.md 8.6 and 8.7).
+/// Returns true if the member belongs to a gossip pool that contains only servers. These are
+/// Nomad's pool and Consul's WAN pool. Names in the WAN pool have the form "db-1.dc1" (protocol.md
+/// 8.6 and 8.7).
 bool isInServerPool(const MemberRole& member, std::string_view name);
 
 /// Tag that identifies Swimscope nodes. Its value is the Swimscope version.

@@ -120,7 +120,8 @@ Result<std::vector<Bytes>> parseKeys(std::string_view text) {
     }
     std::vector<Bytes> keys;
     std::size_t number = 0;
-    // A keyring listing from Consul's API also contains counts and names, which are skipped.
+    // A keyring listing from Consul's API contains counts and names in addition to keys. In such a
+    // listing, skip the tokens that are not keys.
     const bool isListing =
         !encrypt && plain.find('{') != plain.npos && plain.find('{') < plain.find('"');
     for (const std::string_view word : encrypt ? *encrypt : tokens) {

@@ -11,8 +11,9 @@ namespace swimscope::base {
 
 namespace {
 
-/// Smaller sizes are not worth a system call, and malloc would serve twice this size from mmap
-/// instead of the heap.
+/// Size of the blocks in which the heap is grown, and the smallest range that is prefaulted. A
+/// smaller range is not worth a system call. malloc would allocate a block of twice this size with
+/// mmap instead of from the heap.
 constexpr std::size_t kHeapStep = 1u << 16;
 
 }  // namespace
@@ -35,8 +36,8 @@ void growHeap(std::size_t bytes) {
         step = std::make_unique_for_overwrite<char[]>(kHeapStep);
         addresses.push_back(reinterpret_cast<std::uintptr_t>(step.get()));
     }
-    // Prefault after freeing, because freeing releases pages. Prefaulting does not modify their
-    // contents.
+    // Free the blocks before prefaulting them, because freeing can release their pages. Prefaulting
+    // freed memory is safe because it does not modify the contents.
     steps.clear();
     for (const std::uintptr_t address : addresses) {
         prefault(reinterpret_cast<void*>(address), kHeapStep);

@@ -14,8 +14,8 @@ namespace swimscope::base {
 
 /// Parsers for user-entered addresses, shared by all input fields and command-line options.
 
-/// Splits each text at whitespace, commas and semicolons. A text without an address yields one
-/// empty entry, which the caller rejects or replaces with a default.
+/// Splits each string in `texts` into addresses at whitespace, commas and semicolons. A string that
+/// contains no address yields one empty entry, which the caller rejects or replaces with a default.
 std::vector<std::string> splitAddresses(std::span<const std::string> texts);
 
 /// A seed address of the form `[name/]host[:port]` (protocol.md 6.1). The host is a host name, an

@@ -6,9 +6,9 @@
 
 namespace swimscope::base {
 
-/// Compact storage for a large value that is often duplicated or default. Copies share the value,
-/// and a default-constructed T allocates nothing. Modification makes a copy, so several threads may
-/// read the value.
+/// Compact storage for a large value that is often copied or left at its default. Copies share the
+/// value, and the default value needs no allocation. A modification replaces the value with a
+/// changed copy, so several threads may read the shared value.
 template <typename T>
 class Shared {
 public:
@@ -22,7 +22,7 @@ public:
     const T* operator->() const { return &**this; }
     operator const T&() const { return **this; }
 
-    /// Calls `change` on a copy of the value and stores the result.
+    /// Calls `modify` on a copy of the value and stores the result.
     template <typename Change>
     void modify(Change modify) {
         T value = **this;

@@ -54,8 +54,8 @@ std::optional<std::string> keysInEnvironment() {
     return keys == nullptr ? std::nullopt : std::optional<std::string>(keys);
 }
 
-/// Returns the directory for unacknowledged leaves. The GUI uses the same one, next to its
-/// settings.
+/// Returns the directory that records local nodes whose leave no peer confirmed. The GUI uses the
+/// same directory, which is next to its settings.
 std::string unackedLeaveDir() {
     const char* const settings = std::getenv("XDG_CONFIG_HOME");
     const char* const home = std::getenv("HOME");
@@ -116,7 +116,8 @@ int runPollSubcommand(Arguments arguments) {
     if (parsed.options) {
         parsed.options->settings.unackedLeaveDir = unackedLeaveDir();
     }
-    // Exit status 1 would mean that the cluster was read and has findings.
+    // Exit with 3 if a system call fails. Exit code 1 would mean that the cluster was polled and
+    // has findings.
     constexpr int kNotRead = 3;
     return parsed.options
                ? runChecked(kNotRead, [&] { return cli::runPoll(*parsed.options, makeStdio()); })

@@ -70,8 +70,8 @@ struct Cluster::Impl {
                               : change.kind == Kind::Leave ? handlers.onLeave
                                                            : handlers.onUpdate;
         if (handler) {
-            // Take ownership of the spare object, because the handler may call dispatch()
-            // recursively.
+            // Move the reusable Member object to a local variable, because the handler may call
+            // dispatch() recursively.
             auto reported = spareMember ? std::move(spareMember) : std::make_unique<Member>();
             fillMember(*change.identity, change.state, *reported);
             handler(*reported);

@@ -69,7 +69,8 @@ private:
     };
 
     void add(Item item);
-    /// Merges changes if needed, and signals the eventfd if the queue `wasEmpty`.
+    /// Called after items are added. Merges the queued membership changes if there are too many,
+    /// and signals the eventfd if `wasEmpty` is true.
     void afterAdd(bool wasEmpty);
     bool hasCapacityFor(const Item& item) const;
     void updateCounters(const Item& item, bool afterAdd);
@@ -85,7 +86,8 @@ private:
     std::vector<swim::Member> m_bulkJoins;
     // Changes are stored separately because they are small and up to 100,000 may be pending.
     std::vector<Entry<MemberChange>> m_changes;
-    /// Number of consumed entries at the front of m_changes. Less than its size unless it is empty.
+    /// Number of entries at the front of m_changes that have been consumed. Always less than
+    /// m_changes.size(), unless m_changes is empty.
     std::size_t m_taken = 0;
     std::deque<Entry<Item>> m_otherItems;
     std::uint64_t m_lastSequence = 0;

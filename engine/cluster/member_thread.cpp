@@ -272,7 +272,8 @@ void MemberThread::handleSeedResult(const swim::CommandResult& result) {
         }
         return;
     }
-    // A node whose only seed is itself is bootstrapping a cluster, which is not an error.
+    // Report only failed joins. A join can also succeed without finding a peer, if the node is its
+    // own only seed and is bootstrapping a cluster.
     if (!result.ok && m_lastSeedError != result.text.text()) {
         m_lastSeedError = result.text;
         const bool isVersionError =

@@ -29,7 +29,8 @@ using namespace std::chrono_literals;
 constexpr base::Duration kStaleViewRetention = 10min;
 /// Minimum interval between two decodings of the hash rings.
 constexpr base::Duration kRingRefreshInterval = 1s;
-/// A conflict over the local node's name is reported for this long after the other node responded.
+/// A conflict over the local node's name is reported for this long after the last response from the
+/// conflicting node.
 constexpr base::Duration kNameConflictTtl = 5s;
 /// Without new events, the status is reevaluated after this interval to update time-dependent
 /// results.
@@ -47,7 +48,8 @@ struct Analyzer::Impl {
     ViewMatrix matrix;
     ReachabilityTracker reachability;
     SerfLists serf;
-    /// Taken from the node that last reported them, because all nodes converge quickly.
+    /// The hash rings from the most recently decoded member view. One copy is enough, because the
+    /// rings converge quickly on all nodes.
     RingMembership rings;
     std::optional<base::Instant> ringsReadAt;
     std::vector<apps::UndecodedPart> undecodedRingParts;
@@ -182,16 +184,18 @@ void Analyzer::Impl::handle(base::Instant, const poller::FetchSucceeded& event) 
     }
 }
 
-/// Treats each rejoin as a refutation. New nodes are evaluated when the local member list arrives,
-/// so thousands of joins cause one evaluation instead of one per packet.
+/// Treats each join as a refutation of any open suspicion of that node. The join itself does not
+/// trigger an evaluation. New nodes are evaluated when the local member list arrives, so thousands
+/// of joins cause one evaluation instead of one per packet.
 void Analyzer::Impl::handleJoins(std::span<const swim::Member> members) {
     for (const swim::Member& member : members) {
         dirty = suspicions.refute(member.name(), member.incarnation) || dirty;
     }
 }
 
-/// Records a probe by the local node like a ping by the poller. An indirect or TCP ack counts as a
-/// lost UDP ping. An ack requires an evaluation only if the node is new or had lost pings.
+/// Records an ack to a probe by the local node in the same way as the result of a poller ping. An
+/// ack that arrived indirectly or over TCP counts as a lost UDP ping. A direct ack triggers an
+/// evaluation only if the probed node is new or has lost pings before.
 void Analyzer::Impl::handleProbeAck(base::Instant now, const swim::ProbeAnswered& answered) {
     if (answered.node == self) {
         // A node never probes itself, so this ack comes from another node with the same name.
@@ -270,7 +274,7 @@ void Analyzer::Impl::updateResponders(base::Instant now) {
     }
 }
 
-/// Drops the views of unidentified observers if a known node responds at the same address.
+/// Drops a member view whose node name is unknown if a named node responds at the same address.
 void Analyzer::Impl::dropDuplicateViews() {
     std::set<base::Endpoint> named;
     std::vector<base::Endpoint> unnamed;
@@ -316,7 +320,8 @@ void Analyzer::Impl::pruneStaleState(base::Instant now) {
     if (!expired.empty()) {
         matrix.removeMembers(expired);
         for (const std::string& name : expired) {
-            // Another observer's last member list may still include the node.
+            // Keep the node's data if the last member list of another observer still includes the
+            // node.
             if (!matrix.findMember(name)) {
                 reachability.remove(name);
                 tracker.remove(name);
@@ -417,7 +422,8 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     std::optional<ClusterSnapshot> current(std::in_place, now, matrix, tracker, reachability,
                                            cadence);
     std::optional<Partitions> groups(std::in_place, *current);
-    // The topology affects only which verdicts are disputed, so one more pass is enough.
+    // If the topology has changed, recompute the verdicts. One more pass is enough, because the
+    // topology affects only which verdicts are disputed.
     if (const MemberTracker::Topology found = classifyTopology(*groups); found != topology) {
         topology = found;
         updateVerdicts();

@@ -29,8 +29,8 @@ struct SavedMember {
     bool operator==(const SavedMember&) const = default;
 };
 
-/// A local node that exited while no peer could receive its leave message. Peers report it as
-/// failed, but it is not a real failure.
+/// A local node that exited while no peer could receive its leave message. Peers report the node as
+/// failed, although it exited on purpose.
 struct UnconfirmedLeave {
     /// The local node. Its `since` is the time at which it exited.
     SavedMember node;
@@ -40,14 +40,12 @@ struct UnconfirmedLeave {
     bool operator==(const UnconfirmedLeave&) const = default;
 };
 
-/// Analyzes one cluster. It consumes events from the poller and the local node, records the source
-/// and time of each fact, and derives a verdict for every member and the findings. Higher layers
-/// use these results and never recompute them.
-///
-/// Only responding observers count toward a verdict: those that responded in the current poll
-/// round, or so recently that no new poll is overdue. Older data is kept with its timestamp but
-/// does not count.
-///
+/// Analyzes one cluster. It consumes events from the poller and the local node, and records the
+/// source and time of each fact. From these facts it derives the findings and a verdict for every
+/// member. Higher layers use these results and never recompute them.
+/// An observer is a node whose member list has been fetched. Only responding observers count toward
+/// a verdict. An observer is responding if it responded in the current poll round, or so recently
+/// that its next poll is not overdue. Older data is kept with its timestamp but does not count.
 /// The class is deterministic and uses no clock, thread or randomness. `now` must never decrease.
 class Analyzer {
 public:
@@ -65,8 +63,8 @@ public:
     /// Sets the name of the local node, or an empty string if not joined. The local node is never
     /// reported as faulty.
     void setLocalName(std::string name);
-    /// Removes the local node, which had `address`, after it has shut down. Another node with the
-    /// same name does not inherit its history.
+    /// Removes the local node after it has shut down, so that another node with the same name does
+    /// not inherit its history. `address` is the address that the local node used.
     void handleLocalLeave(std::string_view address);
     /// Records whether UDP packets from nodes reach this host. Call it only if that was tested and
     /// TCP works.
@@ -79,9 +77,10 @@ public:
     void syncWallClock(base::Instant instant, std::chrono::system_clock::time_point time);
     /// Marks all data as stale because this host was suspended until `now`.
     void handleWakeUp(base::Instant now);
-    /// Sets or clears the acknowledgment of a dead node. The verdict and the findings stay as they
-    /// are; see ClusterStatus::isAcknowledged(). The acknowledgment ends when the node returns or
-    /// leaves. Returns false if the node is not dead or, when clearing, not acknowledged.
+    /// Sets or clears the user's acknowledgment that a node is dead. The verdict and the findings
+    /// stay as they are; see ClusterStatus::isAcknowledged(). The acknowledgment ends when the node
+    /// returns or leaves. Returns false if the node is not dead. When clearing, returns false if
+    /// the node is not acknowledged.
     bool acknowledge(std::string_view member, bool acknowledged);
 
     /// Returns the current cluster status. Reuses the previous object if it is recent and nothing
@@ -92,18 +91,18 @@ public:
     const std::vector<Symptom>& symptoms() const;
     /// Returns the changes that evaluate() has detected since the last call, oldest first.
     std::vector<Change> takeChanges();
-    /// Returns the open suspicions of every node for which they have changed since the last call. A
-    /// node that is no longer suspected has an empty list.
+    /// Returns each node whose unresolved suspicions have changed since the last call, together
+    /// with those suspicions. A node that is no longer suspected has an empty list.
     std::vector<SuspectedNode> takeSuspectedNodes();
 
-    /// Returns the members to save for the next run. Omits Swimscope nodes, and acknowledged nodes
-    /// that every member list has reaped.
+    /// Returns the members to save for the next run. Swimscope nodes are omitted. A dead node is
+    /// also omitted if the user has acknowledged it and all observers have reaped it.
     std::vector<SavedMember> save() const;
     /// Restores the members saved by an earlier run. Call it after syncWallClock() and before the
     /// first event.
     void restore(base::Instant now, const std::vector<SavedMember>& members);
-    /// Sets the earlier local nodes, from any cluster, whose leave was not confirmed. Call it after
-    /// syncWallClock().
+    /// Sets the local nodes of earlier runs that exited without a confirmed leave. They may belong
+    /// to any cluster. Call it after syncWallClock().
     void setUnconfirmedLeaves(std::vector<UnconfirmedLeave> nodes);
 
 private:

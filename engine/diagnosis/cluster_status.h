@@ -25,7 +25,8 @@ struct VerdictCounts {
     std::size_t suspect = 0;
     std::size_t dead = 0;
     std::size_t left = 0;
-    /// Members on whose state the observers persistently disagree, regardless of the verdict.
+    /// Number of members whose state the observers persistently disagree about, regardless of the
+    /// verdict.
     std::size_t disputed = 0;
     std::size_t unknown = 0;
 
@@ -75,7 +76,7 @@ struct Change {
     std::string node;
     Severity severity = Severity::Info;
     base::Phrase text;
-    /// The culprits if the change concerns a finding, at most kMaxFindingNodes.
+    /// For a change of a finding, the nodes that cause the finding. At most kMaxFindingNodes.
     std::vector<std::string> culprits{};
     /// The nodes of a mass join, which is reported as one change without `node` and `text`. See
     /// makeJoinChange().
@@ -89,7 +90,7 @@ Change makeJoinChange(const wire::Identity& newcomer, base::Instant at);
 const char* changeName(Change::Kind kind);
 
 /// An immutable snapshot of the cluster that threads can share. Successive snapshots share their
-/// data, so a copy costs a few machine words per observer and less per member.
+/// data. A copy therefore costs a few machine words per observer, and even less per member.
 struct ClusterStatus {
     base::Instant at{};
     /// Set while no node responds. The data is then as of this time, and the cluster is never
@@ -109,14 +110,14 @@ struct ClusterStatus {
     Headline headline;
     /// Polled addresses that do not respond and belong to no known member.
     std::vector<base::Endpoint> unreachableAddresses;
-    /// Set if observers disagree on something that may still be propagating. Polling them again
-    /// after this time decides it.
+    /// Set if observers disagree about a change that may still be propagating. A poll after this
+    /// time shows whether the disagreement persists.
     std::optional<base::Instant> undecidedUntil;
 
     const MemberStatus* find(std::string_view name) const;
-    /// Returns true for an active finding whose culprits and dead nodes are all acknowledged. Such
-    /// a finding raises no alert and yields the headline to other findings. It still rules out
-    /// `healthy`.
+    /// Returns true if the finding is active and the user has acknowledged all of its culprits and
+    /// dead nodes. Such a finding raises no alert, and other findings take precedence in the
+    /// headline. The cluster is still not reported as healthy.
     bool isAcknowledged(const Finding& finding) const;
 };
 using ClusterStatusRef = std::shared_ptr<const ClusterStatus>;

@@ -15,8 +15,8 @@ enum class Severity : std::uint8_t { Info, Warning, Critical };
 /// Returns "info", "warning" or "critical".
 const char* severityName(Severity severity);
 
-/// A diagnosed problem or notable condition with a single cause. Its texts never contain ages, so
-/// the value stays equal while the condition lasts.
+/// A diagnosed problem or notable condition with a single cause. Its texts never include elapsed
+/// times, so the finding does not change while the condition lasts.
 struct Finding {
     CauseCode cause = CauseCode::Suspected;
     Severity severity = Severity::Warning;

@@ -72,7 +72,8 @@ Headline summarizeDeadNodes(const std::vector<Finding>& findings) {
     return headline;
 }
 
-/// `total` also counts the warnings and critical findings that are not in `findings`.
+/// Builds the headline for `findings`. `total` is the number of all warnings and critical findings,
+/// including those that are not in `findings`.
 Headline summarizeFindings(const std::vector<Finding>& findings, std::size_t total) {
     const Finding& worst = findings.front();
     std::size_t dead = 0;
@@ -131,8 +132,8 @@ Headline summarizeWithoutProblems(const ClusterStatus& status) {
     std::vector<std::string> departed;
     for (const MemberStatus& member : status.members) {
         if (isExpected(member)) {
-            // A node that is alive only according to peers was either not polled or has its own
-            // finding.
+            // List only the nodes that are currently absent. A node that only its peers report as
+            // alive either was not polled or has its own finding.
             if (member.history()->currentAbsence) {
                 silent.emplace_back(member.name());
             }
@@ -212,8 +213,8 @@ Headline makeHeadline(const ClusterStatus& status) {
                                           const MemberStatus* member = status.find(name);
                                           return member != nullptr && member->isAddressLost();
                                       });
-        // These nodes appear in no member list. The Findings page offers to look up their
-        // addresses.
+        // A node without a known address appears in no member list. Link to the Findings page,
+        // which offers to look up the address.
         headline.page = lost ? Headline::Page::Findings : headline.page;
         return headline;
     }

@@ -6,8 +6,8 @@
 
 namespace swimscope::diagnosis {
 
-/// Converts a reported state or member list row to the swim types. An unknown state becomes dead,
-/// and version bytes are ignored unless there are exactly six.
+/// These functions convert a reported state or a member list row to the corresponding swim type. An
+/// unknown state becomes dead. The version bytes are ignored unless there are exactly six.
 swim::State toState(poller::ReportedState state);
 swim::Member toMember(const poller::ViewRow& row, poller::ReportedState state);
 /// Converts a member's status to a swim::Member. An unknown verdict becomes suspect.

@@ -39,8 +39,9 @@ struct MemberHistory {
     /// Times at which the member refuted a suspicion, seen as an incarnation increase without any
     /// other change. At most the last kMaxRefutations.
     std::vector<base::Instant> refutations;
-    /// Periods in which the member responded but at least half of its peers did not report it
-    /// alive: the last kMaxAbsences completed ones, and the start of the ongoing one.
+    /// Periods in which the member responded but at least half of its peers did not report it as
+    /// alive. `disputes` contains the last kMaxAbsences completed periods. `disputedSince` is the
+    /// start of the ongoing period.
     std::vector<Absence> disputes;
     std::optional<base::Instant> disputedSince;
     /// The node that first suspected this member. Empty if the member is not suspected or was
@@ -86,7 +87,7 @@ struct NodeEvaluation {
     std::vector<apps::UndecodedPart> undecodedParts;
     /// When the member joined. Empty if it was already there when monitoring began.
     std::optional<base::Instant> joinedAt;
-    /// Since when no responding observer lists the member.
+    /// Time since which no responding observer has listed the member.
     std::optional<base::Instant> reapedSince;
     /// True if the member was already unlisted when first observed, so it may have been reaped
     /// before `reapedSince`.

@@ -47,7 +47,8 @@ std::string unescapeName(std::string_view text) {
     return name;
 }
 
-/// Placeholder for a member that only an application's list has, so its address is unknown.
+/// Placeholder for an unknown address. It is used for a member that appears only in an
+/// application's list, such as Serf's.
 constexpr std::string_view kNoAddress = "-";
 
 std::string formatField(const base::Endpoint& address) {

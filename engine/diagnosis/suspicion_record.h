@@ -12,8 +12,8 @@ namespace swimscope::diagnosis {
 enum class SuspicionSource : std::uint8_t {
     Direct,   ///< Received from the suspecting node itself.
     Relayed,  ///< Gossiped by another node on behalf of the suspecting node.
-    /// The suspecting node adopted it in a push/pull. A node that merges a suspect or dead entry
-    /// raises the suspicion in its own name (protocol.md 6.4).
+    /// The suspecting node adopted the suspicion from a peer in a push/pull. A node that merges a
+    /// suspect or dead entry raises the suspicion in its own name (protocol.md 6.4).
     PushPull,
 };
 
@@ -40,8 +40,9 @@ struct FirstSuspicion {
     bool operator==(const FirstSuspicion&) const = default;
 };
 
-/// The open gossiped suspicions against a node, direct ones first. Reported on every change. An
-/// empty list means that the node is no longer suspected.
+/// The open suspicions against a node that are known from gossip. Those received directly from the
+/// suspecting node come first. Emitted on every change. An empty list means that the node is no
+/// longer suspected.
 struct SuspectedNode {
     std::string node;
     std::vector<SuspicionRecord> suspicions;

@@ -174,8 +174,8 @@ bool EventQueue::isFull(std::size_t incomingBytes) const {
     return overByteLimit || m_pending.records.size() >= m_capacity;
 }
 
-/// Truncates the payload once half of the byte limit is used, which reserves the other half for
-/// truncated payloads.
+/// Truncates the payload if it would fill the queue beyond half of the byte limit. The other half
+/// is thus reserved for events with truncated payloads.
 void EventQueue::truncatePayload(EventRecord& record) const {
     const Payload payload = findPayload(record);
     if (payload.bytes == nullptr || payload.bytes->size() <= kTruncatedPayloadSize ||

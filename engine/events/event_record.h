@@ -31,7 +31,8 @@ using ObserverId = std::uint32_t;
 /// protocol, label and encryption.
 struct PayloadLimitsByKind {
     swim::PayloadLimits raw;
-    /// In the Swimscope envelope, with the longest content type that Swimscope sends.
+    /// Limits for a payload that is wrapped in the Swimscope envelope. They assume the longest
+    /// content type that Swimscope sends.
     swim::PayloadLimits envelope;
 
     bool operator==(const PayloadLimitsByKind&) const = default;
@@ -80,7 +81,8 @@ struct MemberListing {
     /// True if the resync is caused by dropped events.
     bool lost = false;
 };
-/// The lab's viewpoint or time position changed. A complete member list follows.
+/// The lab switched to the view of another node or jumped to another point in time. A complete
+/// member list follows.
 struct ViewpointChanged {
     enum class Reason : std::uint8_t { OtherView, Jump };
     Reason reason = Reason::OtherView;

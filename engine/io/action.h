@@ -28,7 +28,8 @@ struct OpenStream {
     std::string node = {};
 };
 
-/// An object sent on a stream instead of bytes between two state machines in the same process.
+/// An object that is sent on a stream in place of encoded bytes. Used only between two state
+/// machines in the same process.
 struct Payload {
     virtual ~Payload() = default;
     /// Returns the encoded size in bytes.

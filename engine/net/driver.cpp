@@ -48,8 +48,8 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
     void onStreamEnded(io::ExchangeId id) override;
     void onStreamFailed(io::ExchangeId id, const io::NetworkError& error) override;
 
-    /// Adds a scope ID to a link-local address. Peers advertise none, so the most recently seen one
-    /// is used.
+    /// Adds a scope ID to a link-local IPv6 address that lacks one. Peers do not advertise scope
+    /// IDs, so the most recently seen scope ID is used.
     base::Endpoint withScopeId(base::Endpoint at);
     void drainAndArm(base::Instant now);
     void drain(base::Instant now);

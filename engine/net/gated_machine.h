@@ -34,8 +34,8 @@ public:
     bool blocked() const { return m_blocked; }
     /// Makes all delayed inputs ready immediately.
     void clearInputDelay(base::Instant now);
-    /// Drop or further delay the held packet with this ticket. Both return false if there is no
-    /// such packet.
+    /// drop() discards the delayed packet that `ticket` identifies, and delay() postpones it
+    /// further. Both return false if there is no such packet.
     bool drop(std::uint64_t ticket);
     bool delay(std::uint64_t ticket, base::Duration by);
     /// Returns the number of packets dropped because a queue was full.

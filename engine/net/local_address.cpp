@@ -70,7 +70,7 @@ base::IpAddress pickInterface(const std::vector<base::IpAddress>& interfaces, bo
     const bool onlyV6 = destination && !destination->isV4();
     const base::IpAddress* firstPublic = nullptr;
     for (const base::IpAddress& ip : interfaces) {
-        // A link-local address is useless to a peer without the interface.
+        // Skip link-local addresses, because a peer cannot use one without knowing the interface.
         if (ip.isLoopback() || ip.isLinkLocal() || (onlyV4 && !ip.isV4()) ||
             (onlyV6 && ip.isV4())) {
             continue;

@@ -21,8 +21,8 @@ struct InterfaceAddress {
 std::vector<InterfaceAddress> listInterfaceAddresses();
 
 /// Returns the first private address in `interfaces`, else the first public one, else loopback.
-/// Skips link-local addresses, and addresses of a family that `onlyV4` or an IPv6 `destination`
-/// rules out.
+/// Link-local addresses are skipped. IPv6 addresses are skipped if `onlyV4` is set, and IPv4
+/// addresses are skipped if `destination` is IPv6.
 base::IpAddress pickInterface(const std::vector<base::IpAddress>& interfaces, bool onlyV4,
                               const std::optional<base::IpAddress>& destination);
 

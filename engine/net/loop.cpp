@@ -25,8 +25,9 @@ struct ContextHandle {
 struct Loop::Impl {
     Impl() {
         handle->context = &context;
-        // Asio opens its descriptors for the first timer or socket and throws on failure. The
-        // creator of the loop can handle that exception; the engine thread cannot.
+        // Asio opens its file descriptors when the first timer or socket is created, and throws if
+        // that fails. Create a timer now, because the creator of the loop can handle the exception
+        // and the engine thread cannot.
         const asio::steady_timer first(context);
     }
 

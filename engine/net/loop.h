@@ -27,9 +27,10 @@ public:
     void runUntil(const std::function<bool()>& done, base::Duration timeout);
     void stop();
     void post(std::function<void()> work);
-    /// Runs blocking `work` on a new thread and posts the function that it returns to the loop. The
-    /// destructor does not wait for the thread; a late result is destroyed on that thread. Returns
-    /// false if no thread can be created.
+    /// Runs the blocking function `work` on a new thread. `work` returns a completion function,
+    /// which is posted to the loop. The loop's destructor does not wait for the thread. If the loop
+    /// no longer exists, the completion function is destroyed on the worker thread. Returns false
+    /// if no thread can be created.
     bool offload(std::function<std::function<void()>()> work);
     /// Calls `work` once after `delay`, subject to the kernel's timer resolution.
     void after(base::Duration delay, std::function<void()> work);

@@ -16,9 +16,9 @@
 
 namespace swimscope::net {
 
-/// One inbound or outbound TCP connection. Writes from a bounded queue, reads into the owner's
-/// buffer and closes without losing data in flight. Pending handlers keep it alive. It makes no
-/// further callbacks once its closure has been reported.
+/// One inbound or outbound TCP connection. The stream writes from a bounded queue, reads into the
+/// owner's buffer and closes without losing data in flight. Pending Asio handlers keep the object
+/// alive. No callbacks are made after the closure has been reported.
 class TcpStream : public std::enable_shared_from_this<TcpStream> {
 public:
     class Owner {
@@ -42,8 +42,8 @@ public:
     bool isClosed() const { return m_closed; }
     /// Returns true if the stream is open and has no queued or unread data.
     bool isIdle() const;
-    /// The peer's last activity, recorded by the owner. Streams that never received data sort
-    /// first, then the longest idle.
+    /// The peer's last activity, recorded by the owner to choose a stream for eviction. Streams
+    /// that never received data sort first. Ties are broken by idle time, longest first.
     struct Activity {
         bool hasReceivedData = false;
         base::Instant since{};

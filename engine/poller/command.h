@@ -26,9 +26,10 @@ struct PollCluster {
     base::Duration interval{};
     /// Ignores the limit on polling hosts outside the seeds' subnets.
     bool anySubnet = false;
-    /// Triples the interval after one round without changes and multiplies it by six after two.
-    /// Applies only while the local node receives gossip, because the owner then starts a new poll
-    /// on any change. A 5-second interval thus grows to memberlist's push/pull interval.
+    /// Slows polling while the cluster is idle. The interval is tripled after one round without
+    /// changes, and is six times the original after two such rounds. A 5-second interval thus grows
+    /// to memberlist's push/pull interval. Applies only while the local node receives gossip,
+    /// because the poller's owner then starts a new poll on any change.
     bool idleBackoff = false;
 };
 /// Pings the known members in turn to collect piggybacked gossip, at a total rate of `perSecond` (0
@@ -59,9 +60,10 @@ struct CheckEndpoint {
     /// The six version bytes that the local node would advertise. Empty if no join is planned.
     base::Bytes versions = {};
 };
-/// Sends an application-level query to one member. A user message from that member that starts with
-/// `responseType` and arrives within kAppQueryTimeout is emitted as GossipReceived. This is the
-/// only non-memberlist request that the poller sends, so it must not be used in read-only sessions.
+/// Sends an application-level query to one member. The response is emitted as GossipReceived. A
+/// user message counts as the response if it comes from that member, starts with `responseType` and
+/// arrives within kAppQueryTimeout. This is the only non-memberlist request that the poller sends,
+/// so it must not be used in read-only sessions.
 struct SendAppQuery {
     base::Endpoint address;
     /// A user message without memberlist's type byte.

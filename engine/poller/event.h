@@ -135,9 +135,9 @@ struct LinkProbed {
     std::optional<base::Duration> rtt;
     /// The helper's probe timeout, derived from the delay of its nack.
     std::optional<base::Duration> probeTimeout;
-    /// Whether packets from `from` arrive at `to`, or nullopt if not tested. An ack needs both
-    /// directions, so a one-way failure makes both probes Unreachable. Only this field identifies
-    /// the broken direction.
+    /// Whether packets sent by `from` arrive at `to`, or nullopt if not tested. A probe needs both
+    /// directions to work, so a one-way failure makes the probes from both ends Unreachable. Only
+    /// this field identifies the broken direction.
     std::optional<bool> oneWayDelivered;
 };
 /// Number of regular probes that a member sent between two reverse probes.
@@ -160,8 +160,8 @@ struct ReverseProbeReceived {
     std::optional<ProbeCount> probeCount;
     /// True if the sequence number decreased, which indicates a process restart.
     bool restarted = false;
-    /// The member's probe timeout, measured as the delay of its nack. The poller does not ack the
-    /// ping.
+    /// The member's probe timeout. The poller deliberately does not ack the member's ping, and
+    /// measures the time until the member sends a nack.
     std::optional<base::Duration> probeTimeout;
 };
 

@@ -68,8 +68,8 @@ void KnownMembers::replace(const std::string& key, const MemberViewRef& view) {
         known->second.view = view;
         return;
     }
-    // Nodes that did not fit were never counted. Subtract the old view first, because the merge may
-    // add them now.
+    // If some nodes of the old view exceeded kMaxHosts, they were never counted. The merge may add
+    // those nodes now, so subtract the old view's counts before the merge.
     if (!previous.complete) {
         updateCounts(*previous.view, /*added=*/false);
     }
@@ -144,7 +144,7 @@ void KnownMembers::setTcpOnly(const base::Endpoint& address, bool only) {
 }
 
 /// Adds new members and updates changed addresses in one pass over both sorted lists. Returns false
-/// if some members did not fit.
+/// if some members were omitted because of the kMaxHosts limit.
 bool KnownMembers::mergeMembers(const MemberView& view) {
     bool complete = true;
     std::vector<KnownMember> newMembers;
@@ -189,7 +189,8 @@ bool KnownMembers::mergeMembers(const MemberView& view) {
     }
     ++m_version;
     if (newMembers.capacity() >= m_all.size() + newMembers.size()) {
-        // Reuse the preallocated buffer to avoid copying thousands of new members.
+        // `newMembers` has room for both lists. Reuse its buffer to avoid copying thousands of new
+        // members.
         m_all.swap(newMembers);
     }
     const auto middle = static_cast<std::ptrdiff_t>(m_all.size());
@@ -201,8 +202,8 @@ bool KnownMembers::mergeMembers(const MemberView& view) {
     return complete;
 }
 
-/// Adds or subtracts a view's contribution to the per-member counts. Counts are clamped at zero
-/// because members that did not fit were never counted.
+/// Adds or subtracts a view's contribution to the per-member counts. Counts are clamped at zero,
+/// because members that were omitted at the kMaxHosts limit were never counted.
 void KnownMembers::updateCounts(const MemberView& view, bool added) {
     auto next = m_all.begin();
     for (const ViewRow& row : view.rows) {

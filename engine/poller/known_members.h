@@ -38,15 +38,15 @@ struct KnownMember {
 };
 
 /// Union of the nodes in all current member views, sorted by name and limited to kMaxHosts. An
-/// observer's current view is the last one added and not removed. References stay valid until the
-/// next addView() or removeView().
+/// observer's current view is the most recently added one, unless removeView() has removed it.
+/// References stay valid until the next addView() or removeView().
 class KnownMembers {
 public:
     /// `defaultPort` is used for rows without a port, as in memberlist.
     explicit KnownMembers(std::uint16_t defaultPort) : m_defaultPort(defaultPort) {}
 
-    /// Replaces the observer's view, as well as any view from the same address with an unknown
-    /// observer.
+    /// Stores `view` in place of its observer's previous view. Also removes any view that came from
+    /// the same address and has an unknown observer.
     void addView(const MemberViewRef& view);
     /// Removes the view of an observer that has become unreachable.
     void removeView(std::string_view observer);

@@ -21,14 +21,16 @@ inline constexpr std::size_t kMaxHosts = 16384;
 inline constexpr std::size_t kMaxGossip = 8192;
 /// Maximum number of distinct senders tracked per gossip message.
 inline constexpr std::size_t kMaxGossipSenders = 256;
-/// Maximum number of failed links stored per round, and of node pairs that get one-way tests.
+/// Maximum number of failed links that are stored per round, and maximum number of node pairs that
+/// are tested in each direction separately.
 inline constexpr std::size_t kMaxFailedLinks = 8192;
 inline constexpr std::size_t kMaxDirections = 512;
 /// Maximum number of concurrent endpoint checks, and of addresses tried per host name.
 inline constexpr std::size_t kMaxEndpointChecks = 64;
 inline constexpr std::size_t kMaxAddressesTried = 4;
-/// Limits per endpoint check: keys tried, nodes listed at the checked address, distinct names
-/// pinged, and pings for the same name.
+/// Limits for one endpoint check. They apply to the number of keys that are tried, the number of
+/// nodes listed at the checked address, the number of distinct names that are pinged, and the
+/// number of pings per name.
 inline constexpr std::size_t kMaxKeysTried = 8;
 inline constexpr std::size_t kMaxNamesAtAddress = 4;
 inline constexpr std::size_t kMaxNamesPinged = 16;
@@ -51,7 +53,8 @@ inline constexpr std::size_t kMaxFormer = 1024;
 inline constexpr base::Duration kFormerRetention = std::chrono::hours(6);
 /// Maximum number of names tried by TCP ping to identify the node at an unlisted address.
 inline constexpr std::size_t kMaxNameGuesses = 64;
-/// Maximum number of consecutive out-of-order retries for an unacked gossip sampling ping.
+/// Maximum number of consecutive times that the gossip sampler pings an unresponsive member again
+/// ahead of its turn.
 inline constexpr std::uint32_t kMaxSampleRetries = 8;
 /// Maximum number of pending application queries, and their timeout.
 inline constexpr std::size_t kMaxAppQueries = 256;

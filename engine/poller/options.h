@@ -32,8 +32,8 @@ struct PollerOptions {
     std::size_t concurrent = 16;
     double fetchesPerSecond = 200;
     /// Maximum number of hosts to poll outside the seeds' subnets (/24 for IPv4, /120 for IPv6). If
-    /// the member lists contain more, none of them is polled, because member lists are untrusted
-    /// input.
+    /// the member lists contain more such hosts, no host outside those subnets is polled, because
+    /// member lists are untrusted input.
     std::size_t maxOutsideHosts = kMaxHosts;
     /// Default total ping rate for gossip sampling. Each ack consumes one retransmission of every
     /// broadcast that it carries.

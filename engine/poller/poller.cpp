@@ -46,8 +46,8 @@ void Poller::Impl::datagram(base::Instant at, const base::Endpoint& from, base::
 void Poller::Impl::message(wire::MessageType type, base::BytesView body) {
     using wire::MessageType;
     scratch.clear();
-    // Unmatched replies are late or meant for another node, so they are ignored instead of
-    // rejected.
+    // A reply that matches no request is late or meant for another node. Such a reply is ignored
+    // and is not reported as an error.
     const auto pass = [&](const auto& decoded, auto offerTo) {
         if (!decoded) {
             reject(base::phrase(

@@ -52,8 +52,9 @@ public:
     void setLocalNode(const base::Endpoint& address,
                       std::function<MemberViewRef(base::Instant)> read);
     void takeEvents(std::vector<PollerEvent>& out);
-    /// Enables buffering of raw gossip for the local node. Each ack to the poller consumes one of a
-    /// broadcast's few retransmissions, which the local node would otherwise miss.
+    /// Enables buffering of raw gossip so that it can be forwarded to the local node. Each ack that
+    /// a member sends to the poller consumes one of a broadcast's few retransmissions. Without
+    /// forwarding, the local node could miss the broadcast.
     void setGossipCapture(bool enabled);
     /// Moves the gossip buffered since the last call into `out`.
     void takeGossip(std::vector<GossipMessage>& out);

@@ -50,8 +50,8 @@ Sender::Sender(const wire::Security& security, bool compression, std::uint64_t s
     : m_security(security),
       m_compression(compression),
       m_random(seed),
-      // Start in a range that members' own sequence numbers are unlikely to reach, so that the two
-      // cannot be confused.
+      // Start the sequence numbers in a range that members are unlikely to reach, so that the
+      // poller's numbers cannot be confused with a member's own.
       m_seqNo(0x80000000u | static_cast<std::uint32_t>(m_random.below(0x40000000u))),
       m_lastStream(static_cast<std::uint64_t>(-1)) {}
 

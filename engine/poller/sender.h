@@ -48,8 +48,9 @@ public:
                     bool encrypt = true);
     /// Sends the byte that starts a stream in dskit's transport. Must precede the label.
     void dskitStream(io::ExchangeId stream);
-    /// Send the first byte of a label header and the rest of a dummy label. The peer's behavior
-    /// between the two shows whether it parses labels.
+    /// labelPrefix() sends the first byte of a label header, and labelSuffix() completes the header
+    /// with a dummy label. The peer's behavior between the two calls shows whether it parses
+    /// labels.
     void labelPrefix(io::ExchangeId stream);
     void labelSuffix(io::ExchangeId stream);
     /// Sends CRLF twice, which makes line-based servers such as HTTP return an error.

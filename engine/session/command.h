@@ -17,8 +17,8 @@ namespace swimscope::session {
 using events::AccessMode;
 
 /// Changes the access mode of a running session. Switching to Join mode joins the local node
-/// through the seeds, and switching away from it leaves the cluster first. Without a mode, the
-/// result text describes the connection state, when it began and the next step.
+/// through the seeds. Switching away from Join mode leaves the cluster first. If `mode` is unset,
+/// the result text describes the connection state, its start time and the next step.
 struct SetModeCommand {
     std::optional<AccessMode> mode = std::nullopt;
 };
@@ -97,13 +97,13 @@ struct AcknowledgeCommand {
     std::string node;
     bool acknowledged = true;
 };
-/// Enables querying Serf agents for the addresses of failed nodes that remain only in Serf's member
-/// lists. Observe and Join mode do this automatically. TCP-only Observe mode sends no message to an
-/// agent without this command.
+/// Allows the session to ask Serf agents for the addresses of failed nodes that appear only in
+/// Serf's member lists. Observe mode and Join mode send these queries automatically. TCP-only
+/// Observe mode sends them only after this command.
 struct LocateFailedCommand {};
-/// Asks every node to ping every other node. This sends UDP packets, so TCP-only Observe mode
-/// requires `confirmed` once per session. Without it, the result only states how many packets would
-/// be sent and to which nodes.
+/// Asks every node to ping every other node. The measurement sends UDP packets, so in TCP-only
+/// Observe mode `confirmed` must be set once per session. Until then, the result only states how
+/// many packets would be sent and to which nodes.
 struct ConnectivityCommand {
     bool confirmed = false;
 };

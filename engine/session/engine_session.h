@@ -75,7 +75,8 @@ protected:
     const Engine& engine() const { return m_engine; }
 
 private:
-    /// Without descriptors for connections, a session would report healthy nodes as unreachable.
+    /// Number of spare file descriptors required to start. A session that cannot open connections
+    /// would report healthy nodes as unreachable.
     static constexpr std::size_t kSpareDescriptors = 12;
 
     base::Status start() {

@@ -16,8 +16,8 @@ namespace swimscope::session {
 /// node that rejoins (protocol.md 8.2), and those must not be reported again.
 class UserEventDeduplicator {
 public:
-    /// Records an event. Returns false if it is a replay of one that was already reported or sent
-    /// by this session.
+    /// Records an event. Returns false if the event is a replay of one that this session has
+    /// already reported or sent.
     bool add(const apps::UserEvent& event) {
         Key key(event.lamport, event.name, std::string(base::asText(event.payload)));
         if (event.historical && std::find(m_seen.begin(), m_seen.end(), key) != m_seen.end()) {

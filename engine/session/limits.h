@@ -23,8 +23,8 @@ inline constexpr std::size_t kEventQueueCapacity = 65536;
 /// this is truncated.
 inline constexpr std::size_t kEventQueueBytes = 128u << 20;
 
-/// Joins within this window are reported together. kMinJoinBatch or more are combined into a single
-/// event.
+/// Member joins within kJoinBatchWindow are reported together. A batch of at least kMinJoinBatch
+/// joins is reported as a single event.
 inline constexpr base::Duration kJoinBatchWindow = std::chrono::milliseconds(50);
 inline constexpr std::size_t kMinJoinBatch = 16;
 
@@ -41,8 +41,9 @@ inline constexpr base::Duration kTickInterval = std::chrono::seconds(1);
 /// The session tick runs this long before a probe, so that it does not inflate the probe's
 /// round-trip time.
 inline constexpr base::Duration kTickBeforeProbe = std::chrono::microseconds(20);
-/// Interval between evaluations of a healthy, unchanged cluster, and between refreshes of an idle
-/// local node. Up to kMaxDeferredEvents routine events wait for the next refresh.
+/// kHealthyInterval is the interval between evaluations while the cluster is healthy and unchanged.
+/// It is also the refresh interval of an idle local node. Up to kMaxDeferredEvents routine events
+/// are deferred until the next refresh.
 inline constexpr base::Duration kHealthyInterval = std::chrono::seconds(5);
 inline constexpr std::size_t kMaxDeferredEvents = 64;
 /// Interval at which the local node passes its unchanged member list to the analyzer.
@@ -59,7 +60,8 @@ inline constexpr std::size_t kMaxRestoredSeeds = 64;
 /// per member.
 inline constexpr std::size_t kMaxLookups = 64;
 inline constexpr base::Duration kLookupRetry = std::chrono::seconds(10);
-/// Minimum interval and maximum cluster size for automatic connectivity measurements.
+/// Minimum interval between automatic connectivity measurements, and size of the largest cluster
+/// that is measured automatically.
 inline constexpr base::Duration kAutoMeasureInterval = std::chrono::seconds(30);
 inline constexpr std::size_t kMaxAutoMeasureNodes = 60;
 /// Maximum number of hosts outside the seeds' networks that are polled without explicit permission
@@ -74,8 +76,9 @@ inline constexpr base::Duration kPreJoinPollTimeout = std::chrono::seconds(2);
 /// The local node counts as isolated if it has several peers and receives nothing from them for
 /// this long.
 inline constexpr base::Duration kIsolationTimeout = std::chrono::seconds(8);
-/// Time allowed for a reverse probe to reach this host before a join, and the interval at which
-/// each member is asked for one.
+/// kInboundCheckTimeout is how long the local node waits for a reverse probe to reach this host
+/// before a join. kReverseProbeInterval is the interval at which each member is asked to send a
+/// reverse probe.
 inline constexpr base::Duration kInboundCheckTimeout = std::chrono::seconds(5);
 inline constexpr base::Duration kReverseProbeInterval = std::chrono::seconds(1);
 /// Maximum number of last known live peers. They serve as additional seeds when the local node is
@@ -85,13 +88,13 @@ inline constexpr std::size_t kMaxLastKnown = 16;
 inline constexpr std::size_t kMaxUnackedLeaves = 64;
 /// Assumed maximum number of nodes on one host. A larger group must include remote nodes.
 inline constexpr std::size_t kMaxColocatedNodes = 8;
-/// After an address change, the maximum time that the local node rejoins under its old address
-/// before it leaves.
+/// After an address change, the local node rejoins under its old address in order to leave
+/// gracefully. This is the maximum time that it waits for the rejoin before it sends the leave.
 inline constexpr base::Duration kReviveTimeout = std::chrono::seconds(10);
 /// Maximum number of seeds that are diagnosed when none responds. More would add no information.
 inline constexpr std::size_t kMaxSeedsChecked = 8;
-/// The fallback ping responder takes over UDP packets that the engine thread has not read for this
-/// long.
+/// If the engine thread has not read a UDP packet within this time, the fallback ping responder
+/// reads the packet instead.
 inline constexpr std::chrono::milliseconds kEngineStallThreshold{50};
 /// Up to this cluster size, processing a member list never stalls the engine thread for
 /// kEngineStallThreshold.
@@ -113,11 +116,12 @@ inline constexpr base::Duration kExitPoll = std::chrono::milliseconds(10);
 inline constexpr base::Duration kLabSlice = std::chrono::milliseconds(8);
 /// Time slice that a background run gets after each slice of the main run.
 inline constexpr base::Duration kBackgroundSlice = std::chrono::milliseconds(4);
-/// Number of background run events between clock checks. Each event may decode several packets.
+/// Number of events that a background run processes before it checks whether its time slice has
+/// ended. Each event may decode several packets.
 inline constexpr std::uint64_t kBackgroundBudget = 16;
 /// Minimum interval between snapshots of a background run.
 inline constexpr base::Duration kBackgroundInterval = std::chrono::milliseconds(100);
-/// Number of main run events between clock checks.
+/// Number of events that the main run processes before it checks whether its time slice has ended.
 inline constexpr std::uint64_t kLabBudget = 64;
 /// Minimum interval between lab frames, including progress frames during a seek.
 inline constexpr base::Duration kFrameInterval = std::chrono::milliseconds(16);
@@ -128,9 +132,10 @@ inline constexpr std::uint32_t kMaxSteps = 1'000'000;
 /// Maximum numbers of in-flight messages and reported states in one frame.
 inline constexpr std::size_t kMaxFrameMessages = 20'000;
 inline constexpr std::size_t kMaxFrameStates = 200'000;
-/// Lab nodes that disagree for longer than this are inconsistent, not just waiting for gossip.
+/// Time allowed for gossip to propagate in a lab. Member views that disagree for longer are
+/// reported as inconsistent.
 inline constexpr base::Duration kLabPropagationTime = std::chrono::seconds(5);
-/// Maximum number of explained steps in one frame.
+/// Maximum number of explained protocol decisions in one frame.
 inline constexpr std::size_t kMaxFrameSteps = 100;
 inline constexpr std::size_t kMaxMessageParts = 256;
 inline constexpr std::size_t kMaxFrameProblems = 100;
@@ -140,15 +145,16 @@ inline constexpr std::size_t kMaxLabNodes = 10'000;
 /// Maximum number of nodes in a live lab. They share one thread, and each has its own sockets.
 inline constexpr std::size_t kMaxLiveNodes = 60;
 inline constexpr std::size_t kDefaultLiveNodes = 10;
-/// First port that a live lab tries on loopback, chosen to avoid memberlist's default port and the
-/// ephemeral range. On a network the lab starts at memberlist's default port, which joining nodes
-/// assume when none is given.
+/// First port that a live lab tries on loopback. It avoids memberlist's default port and the
+/// ephemeral range. A lab that is open to a network starts at memberlist's default port instead,
+/// because joining nodes use that port when none is given.
 inline constexpr std::uint16_t kLivePort = 17946;
 inline constexpr int kLivePortTries = 2000;
 /// Maximum number of external nodes that a live lab displays.
 inline constexpr std::size_t kMaxExternalNodes = 200;
-/// Poll interval for external nodes. After kExternalTimeout without a response, a node's last
-/// member list is discarded and the node is polled at that slower interval.
+/// External nodes are polled every kExternalPollInterval. If a node does not respond for
+/// kExternalTimeout, its last member list is discarded. The node is then polled only once per
+/// kExternalTimeout.
 inline constexpr base::Duration kExternalPollInterval = std::chrono::seconds(2);
 inline constexpr base::Duration kExternalTimeout = std::chrono::seconds(10);
 /// Interval between connectivity measurements among external nodes. A new node also triggers one.

@@ -36,8 +36,8 @@ struct LiveSettings {
     std::vector<std::string> seeds;
     /// Bind address: "IP:PORT", "IP" or ":PORT". The default is 0.0.0.0:7946 for the local node,
     /// and all interfaces with an ephemeral port when observing. Port 0 selects an ephemeral port.
-    /// Separate several addresses with spaces or commas; those without a port use the port of the
-    /// first.
+    /// Separate several addresses with spaces or commas. An address without a port uses the port of
+    /// the first address.
     std::string bind;
     /// Advertise address, as "IP:PORT" or "IP". If empty, it is selected automatically.
     std::string advertise;
@@ -57,8 +57,9 @@ struct LiveSettings {
     /// File that stores the members' names, addresses and last verdicts across restarts. It never
     /// contains keys or payloads and is created if missing. Empty disables it.
     std::string stateFile;
-    /// Directory that stores unacknowledged leaves for all clusters and both programs. It is
-    /// created on first use. Empty disables it.
+    /// Directory that records leaves that were not acknowledged, so that a later start can repeat
+    /// them. All clusters share the directory, as do the GUI and the CLI. It is created on first
+    /// use. An empty path disables the records.
     std::string unackedLeaveDir;
 
     /// Interval between poll rounds. Zero runs a single round.
@@ -66,15 +67,16 @@ struct LiveSettings {
     /// Reports the local node's metrics every second while they change. If false, they are reported
     /// only on request.
     bool emitMetrics = true;
-    /// In Join mode, polls a healthy and unchanged cluster less often, because the local node
-    /// receives changes through gossip. Successful probes and push/pulls are then reported in
-    /// batches, at most five seconds late and before any other event.
+    /// If true, a healthy and unchanged cluster is polled less often in Join mode, because the
+    /// local node receives changes through gossip. Successful probes and push/pulls are then
+    /// reported in batches. A batch is reported within five seconds, and always before the next
+    /// event of another kind.
     bool idleBackoff = false;
     /// Starts polling (and gossip sampling) automatically. If false, the session only executes
     /// commands.
     bool autoStart = true;
-    /// Polls all listed members, with no limit on hosts outside the seeds' networks. The local node
-    /// contacts all members regardless.
+    /// If true, all listed members are polled. Otherwise only a limited number of hosts outside the
+    /// seeds' networks is polled. The local node contacts all members regardless of this setting.
     bool allowAnySubnet = false;
     /// Measures connectivity automatically while members suspect each other.
     bool autoMeasure = false;
@@ -92,12 +94,14 @@ struct LiveSettings {
     /// Allows the join even if the seeds belong to different clusters, which merges them.
     bool allowMerge = false;
     swim::Timing timing = swim::Timing::Lan;
-    /// With keys set, these reject unencrypted incoming messages and encrypt outgoing ones.
-    /// Disabling both is the first step in enabling encryption in a running cluster.
+    /// `verifyIncoming` rejects unencrypted incoming messages, and `verifyOutgoing` encrypts
+    /// outgoing messages. Both apply only if keys are set. Disabling both is the first step in
+    /// enabling encryption in a running cluster.
     bool verifyIncoming = true;
     bool verifyOutgoing = true;
     apps::Tags tags;
-    /// Sent unchanged, even if empty, and without the `swimscope` tag. At most 512 bytes.
+    /// Raw metadata of the local node, at most 512 bytes. If set, it is sent unchanged, even if it
+    /// is empty, and the `swimscope` tag is not added.
     std::optional<base::Bytes> meta;
     /// Allows tags that make Consul or Nomad agents treat the local node as one of their servers.
     bool allowServerTags = false;
@@ -125,8 +129,9 @@ struct LiveSettings {
 
 /// Starts a session with a real cluster on its own engine thread. Fails on invalid settings or a
 /// port in use. An unreachable seed is not an error; it is retried and reported through notices.
-/// `onWake` is called on the engine thread, at most once per taken batch, and must only wake the
-/// caller's loop. In Join mode the destructor leaves gracefully, which takes at most about 6 s.
+/// `onWake` signals that events are available. It is called on the engine thread, at most once
+/// between two calls to take(), and must only wake the caller's event loop. In Join mode the
+/// session's destructor leaves gracefully, which takes at most about 6 s.
 base::Result<std::unique_ptr<Session>> startLive(LiveSettings settings,
                                                  std::function<void()> onWake);
 

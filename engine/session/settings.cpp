@@ -137,8 +137,8 @@ base::Status checkAddresses(SessionConfig& config) {
     // The poller uses its own port but the local node's IP address, so that the same access rules
     // apply to both.
     config.bind = {config.listen.front().ip, 0};
-    // Only Observe mode needs a reachable poller port. Otherwise the configured port is reserved
-    // for the local node.
+    // Only in Observe mode must the poller's port be reachable, so the poller binds to the
+    // configured address. In the other modes the configured port is reserved for the local node.
     if (settings.mode == AccessMode::Observe) {
         const std::string first = base::splitAddresses({&settings.bind, 1}).front();
         config.bind = *base::parseIpPort(first, {base::IpAddress::v4(0, 0, 0, 0), 0});

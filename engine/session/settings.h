@@ -56,7 +56,7 @@ base::Result<swim::Options> makeOptions(const LiveSettings& settings);
 base::Bytes announcedVersions(const LiveSettings& settings);
 
 /// Returns an error message if the tags would make the local node appear as a Consul or Nomad
-/// server and that is not allowed.
+/// server, unless `allowServerTags` is set.
 std::optional<base::Phrase> checkServerTags(const LiveSettings& settings, const apps::Tags& tags);
 
 /// Returns a warning if Consul would register the local node in its catalog (protocol.md

@@ -30,32 +30,33 @@ inline constexpr std::size_t kMaxBranches = 500;
 inline constexpr std::size_t kMaxMarks = 20'000;
 /// Number of recently sent messages, and of recently lost ones, stored for display.
 inline constexpr std::size_t kMaxRecentMessages = 400;
-/// Maximum number of non-alive reported states tracked in a run. Further ones appear only in
-/// events.
+/// Maximum number of suspect, dead and left entries tracked across all member lists of a run.
+/// Further entries appear only in events.
 inline constexpr std::size_t kMaxTrackedStates = 2'000'000;
-/// Maximum number of points in a run's curve, and of kills whose detection is tracked.
+/// Maximum number of points in a run's statistics curve (see RunCurve), and maximum number of
+/// killed nodes whose detection is tracked.
 inline constexpr std::size_t kMaxCurvePoints = 600;
 inline constexpr std::size_t kMaxTrackedKills = 200;
 /// Initial interval between curve points. It doubles when there are too many points.
 inline constexpr base::Duration kCurveInterval = std::chrono::milliseconds(100);
 /// Maximum number of samples shown in an update's dissemination curve.
 inline constexpr std::size_t kMaxCoverageSamples = 600;
-/// An update is tracked for this many gossip intervals beyond its retransmissions, clamped to the
-/// limits below.
+/// The spread of an update is tracked for twice the retransmit limit plus this number, measured in
+/// gossip intervals. The resulting time is clamped to the limits below.
 inline constexpr std::uint32_t kExtraTrackedIntervals = 20;
 inline constexpr base::Duration kMinTrackingTime = std::chrono::seconds(5);
 inline constexpr base::Duration kMaxTrackingTime = std::chrono::seconds(60);
-/// Interval for sampling which running nodes have an update, in addition to samples triggered by
-/// events.
+/// Interval at which the running nodes that have received an update are counted. Events trigger
+/// additional counts.
 inline constexpr base::Duration kCoverageInterval = std::chrono::milliseconds(20);
-/// Maximum number of messages in a trace (half are reserved for its subject), and of reported or
-/// actual state changes.
+/// Maximum number of messages, and of reported or actual state changes, in a trace. Half of the
+/// message limit is reserved for messages about the traced host.
 inline constexpr std::size_t kMaxTraceMessages = 20'000;
 inline constexpr std::size_t kMaxTraceChanges = 200'000;
 /// Recording starts this long before a trace's window, to capture messages already in flight.
 inline constexpr base::Duration kTraceLead = std::chrono::milliseconds(500);
-/// Approximate number of decisions stored for explanations across all nodes, and the maximum per
-/// node.
+/// Limits on the protocol decisions that are stored so that they can be explained: the approximate
+/// total across all nodes, and the maximum per node.
 inline constexpr std::size_t kMaxDecisions = 20'000;
 inline constexpr std::size_t kMaxDecisionsPerNode = 100;
 /// Maximum size of a saved run.

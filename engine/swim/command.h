@@ -25,9 +25,11 @@ struct Leave {
     base::Duration timeout = std::chrono::seconds(5);
     /// Number of peers that are also notified by push/pull, in case UDP is blocked.
     std::size_t pushPulls = 0;
-    /// If not empty, the leave is sent to these addresses, even if they are not in the member list.
+    /// If not empty, the leave message is sent to these addresses, even if they are not in the
+    /// member list.
     std::vector<base::Endpoint> priorityPeers{};
-    /// Completes at once and sends nothing. For a node that the cluster has not accepted.
+    /// If true, the command completes at once and sends nothing. Use this for a node that the
+    /// cluster has not accepted.
     bool silent = false;
 };
 /// Sends a UDP user message to a member by name. Delivery is not confirmed.
@@ -49,10 +51,10 @@ struct SendReliable {
     /// Destination address. Defaults to the member's advertised address.
     std::optional<base::Endpoint> to = std::nullopt;
 };
-/// Gossips a user message until the retransmit limit is reached, which covers only a few members of
-/// a large cluster. memberlist does not relay user messages, but applications may. Emits a progress
-/// result when the message is queued, at most one per transmission, and a final result with the
-/// number of recipients.
+/// Gossips a user message until the retransmit limit is reached. In a large cluster, the message
+/// therefore reaches only a few members. memberlist does not relay user messages, but applications
+/// may. The command emits a progress result when the message is queued, and at most one more for
+/// each transmission. The final result contains the number of recipients.
 struct Broadcast {
     enum class RelayedBy : std::uint8_t { None, Swimscope, All };
     base::Bytes bytes;
@@ -70,9 +72,9 @@ struct UpdateNode {
     /// See Leave::pushPulls.
     std::size_t pushPulls = 0;
 };
-// Keyring operations on a running node. Adding the first key enables encryption, so it is allowed
-// only if that cannot isolate the node: no peer is alive, or SetVerify has disabled both directions
-// (protocol.md 3.4).
+// Keyring operations on a running node. Adding the first key enables encryption, which could
+// isolate the node. It is therefore allowed only if no peer is alive, or if SetVerify has disabled
+// both incoming and outgoing verification (protocol.md 3.4).
 struct KeyAdd {
     base::Bytes key;
 };

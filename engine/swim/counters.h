@@ -47,7 +47,8 @@ struct Counters {
     std::uint64_t probes = 0;
     std::uint64_t probesFailed = 0;
     std::uint64_t refutations = 0;
-    /// Updates that changed a row or confirmed a suspicion, received by any means.
+    /// Updates that changed a member table row or confirmed a suspicion, regardless of how they
+    /// were received.
     std::uint64_t aliveApplied = 0;
     std::uint64_t suspectApplied = 0;
     std::uint64_t deadApplied = 0;
@@ -60,12 +61,12 @@ struct Counters {
     /// Gossip rounds that sent at least one packet. They are not timed, because they take no time
     /// on the driver's clock.
     std::uint64_t gossipRounds = 0;
-    /// Probes are timed from the ping to the ack or deadline, and push/pulls from dialing to the
-    /// end of the merge.
+    /// A probe is timed from the ping until the ack or the deadline. A push/pull is timed from the
+    /// start of the connection attempt until the end of the merge.
     Timings probeTimes;
     Timings pushPullTimes;
-    /// Gauges: broadcast queue length, wire size in bytes of the last state sent and received, and
-    /// health score.
+    /// Gauges: the broadcast queue length, the wire sizes in bytes of the last push/pull state sent
+    /// and of the last one received, and the health score.
     std::uint64_t queued = 0;
     std::uint64_t sizeLocal = 0;
     std::uint64_t sizeRemote = 0;

@@ -27,8 +27,9 @@ struct Joined {
 struct JoinedBatch {
     std::vector<Member> members;
 };
-/// An alive member became suspect. `from` is the suspecter named in the message, or the local node
-/// if a push/pull caused the suspicion (protocol.md 6.4).
+/// An alive member became suspect. `from` is the node that raised the suspicion, as named in the
+/// suspect message. If a push/pull caused the suspicion, `from` is the local node (protocol.md
+/// 6.4).
 struct Suspected {
     Member member;
     std::string from;
@@ -70,11 +71,11 @@ struct Reaped {
     std::string name;
     base::Endpoint address{};
 };
-/// The local node refuted a report about itself with a higher incarnation.
+/// The local node raised its incarnation to refute a report about itself.
 struct SelfRefuted {
     std::uint32_t incarnation = 0;
-    /// Empty if the cause was a stale record instead of a suspicion, such as after a restart with
-    /// the same name.
+    /// Name of the node that suspected the local node. Empty if the cause was a stale record
+    /// instead of a suspicion, for example after a restart under the same name.
     std::string suspectedBy;
 };
 /// A peer lists the local node's name at another address, so this node is not a member until that

@@ -11,8 +11,8 @@ namespace swimscope::swim {
 inline constexpr std::size_t kMaxMembers = 200'000;
 /// Maximum length of a node name received from a peer. The local name is limited to 255 bytes.
 inline constexpr std::size_t kMaxNameBytes = 1024;
-/// Maximum size of a peer's metadata. memberlist limits its own to 512 bytes but does not check
-/// that of peers (protocol.md 4.3).
+/// Maximum size of a peer's metadata. memberlist limits the local node's metadata to 512 bytes but
+/// does not check the metadata of peers (protocol.md 4.3).
 inline constexpr std::size_t kMaxPeerMetaBytes = 4096;
 /// Maximum size of the table when encoded as push/pull entries. Updates that would exceed it are
 /// rejected.
@@ -28,14 +28,16 @@ inline constexpr std::size_t kMaxInboundStreams = 512;
 /// Maximum number of concurrent inbound push/pulls. Further ones are closed without a response.
 /// Matches memberlist, which increments its counter first and rejects at 128 (protocol.md 2.4).
 inline constexpr std::size_t kMaxServedPushPulls = 127;
-/// At the push/pull limit, an exchange that has been idle this long is evicted for a new one.
+/// When kMaxServedPushPulls is reached, a push/pull that has been idle for this long is closed to
+/// make room for a new one.
 inline constexpr base::Duration kPushPullStallTime = std::chrono::seconds(1);
 /// Maximum bytes buffered across all incomplete inbound streams. The stream that exceeds it is
 /// closed.
 inline constexpr std::size_t kMaxInboundBytes = 256u << 20;
 /// Maximum number of indirect pings relayed concurrently. Further requests are dropped.
 inline constexpr std::size_t kMaxRelays = 4096;
-/// Maximum number of confirmations stored per suspicion. Only the first `k` affect the timeout.
+/// Maximum number of confirmations stored per suspicion. Confirmations beyond the expected number
+/// (`k` in Lifeguard) do not affect the timeout.
 inline constexpr std::size_t kMaxConfirmations = 64;
 /// Maximum number of seeds per join, and of addresses tried per seed.
 inline constexpr std::size_t kMaxSeeds = 1024;
@@ -44,8 +46,8 @@ inline constexpr std::size_t kMaxAddressesPerSeed = 64;
 inline constexpr base::Duration kMaxCommandTimeout = std::chrono::years(10);
 /// Upper bound for Options::gossipNodes and Options::indirectChecks.
 inline constexpr std::size_t kMaxFanOut = 64;
-/// Number of peers notified by immediate push/pull of a leave, or of other updates when UDP is
-/// blocked. This is an extension to memberlist.
+/// Number of peers that are notified of a leave by an immediate push/pull. When UDP is blocked,
+/// other updates are announced in the same way. This is an extension to memberlist.
 inline constexpr std::size_t kAnnouncingPushPulls = 3;
 /// Maximum UDP payload over IPv4.
 inline constexpr std::size_t kMaxUdpPayload = 65507;

@@ -60,8 +60,8 @@ public:
     void start(base::Instant now, const MemberTable& table);
     /// Submits a command. Progress and completion are reported as CommandResult events with `id`.
     void command(base::Instant now, CommandId id, Command command);
-    /// Sends future gossip rounds only to these addresses. Use it so that broadcasts queued just
-    /// before a Leave reach the same peers as the leave message.
+    /// Restricts future gossip rounds to these addresses. This ensures that broadcasts queued just
+    /// before a Leave command reach the same peers as the leave message.
     void restrictGossipTo(std::vector<base::Endpoint> peers);
     /// Replaces the contents of `out` with the events emitted since the last call.
     void takeEvents(std::vector<Event>& out);

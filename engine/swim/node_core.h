@@ -51,8 +51,8 @@ struct NodeCore {
 
     bool isSelf(std::string_view name) const { return name == options.name; }
     bool hasLivePeers() const;
-    /// Returns the bind port if `requested` is 0 or the protocol version has no ports, and
-    /// `requested` otherwise.
+    /// Returns the port to use for a peer. This is normally `requested`. The bind port is used
+    /// instead if `requested` is 0 or the protocol version does not support ports.
     std::uint16_t effectivePort(std::uint16_t requested) const {
         return requested == 0 || options.versions.pCur < 2 ? options.bindPort : requested;
     }
@@ -92,7 +92,8 @@ struct NodeCore {
     base::Instant now{};
     /// Source address of the last packet.
     base::Endpoint source;
-    /// Row of the local node. kNone before start, and after it has left and been reaped.
+    /// Row of the local node. It is kNone before the node starts, and again after the node has left
+    /// and its row has been reaped.
     Slot self = MemberTable::kNone;
     std::uint32_t incarnation = 0;
     std::uint32_t seqNo = 0;

@@ -96,7 +96,8 @@ void PacketHandler::onPing(base::BytesView body) {
         return;
     }
     if (m_updater.nameHolder() && !ping->node.empty() && !ping->sourceNode.empty()) {
-        // A ping for the local node's name shows that the sender now lists it at this address.
+        // The ping is addressed to the local node's name, so the sender now lists that name at the
+        // local node's address. The name conflict is over.
         m_updater.setNameHolder(m_core.options.advertise);
     }
     const std::optional<base::Bytes> payload = m_core.delegate.ackPayload();
@@ -159,7 +160,8 @@ void PacketHandler::onDead(base::BytesView body) {
 }
 
 void PacketHandler::prefetchMessages(std::span<const base::BytesView> messages) {
-    // Overwrite entries instead of clearing them. Those past the end index are stale.
+    // Reuse the existing entries instead of clearing the vector. Entries from predecodedEnd onward
+    // are stale.
     if (m_core.buffers.predecoded.size() < messages.size()) {
         m_core.buffers.predecoded.resize(messages.size());
     }

@@ -12,8 +12,8 @@ inline bool isSendable(const base::Endpoint& endpoint) {
     return (endpoint.ip.isV4() || endpoint.ip.isV6()) && endpoint.port != 0;
 }
 
-/// Returns the address to which a ping is answered: the source address in the message if it is
-/// usable, otherwise the source of the packet (protocol.md 4.1).
+/// Returns the address for the reply to a ping (protocol.md 4.1). This is the source address in the
+/// message if that address is usable, and the source of the packet otherwise.
 inline base::Endpoint replyAddress(base::BytesView sourceAddr, std::uint16_t sourcePort,
                                    const base::Endpoint& packetSource) {
     const auto ip = base::IpAddress::fromBytes(sourceAddr);

@@ -48,8 +48,9 @@ struct SharedPools {
 
     IdentityPool identities;
     AliveMessageCache aliveCache;
-    /// If true, nodes that share these pools exchange tables instead of encoded bytes in a
-    /// push/pull, unless a label or encryption is in use. The result is the same.
+    /// If true, a push/pull between nodes that share these pools passes member tables instead of
+    /// encoded bytes. The merge result is the same either way. Ignored if a label or encryption is
+    /// in use.
     bool exchangesTables = false;
     /// Source of version stamps for all tables.
     std::uint64_t lastChange = 0;

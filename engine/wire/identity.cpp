@@ -38,8 +38,9 @@ IdentityRef Identity::create(std::string_view name, const base::Endpoint& addres
 base::IpAddress Identity::nonV4Address() const {
     std::uint32_t scope = 0;
     std::memcpy(&scope, meta().data() + m_metaSize, sizeof scope);
-    // Go sends IPv4 in 4 or 16 bytes, depending on how the address was configured. address()
-    // returns one form so that it can be compared and used as a key. The protocol uses ipBytes().
+    // Go sends an IPv4 address as 4 or 16 bytes, depending on how the address was configured.
+    // address() always returns the 4-byte form, so that addresses can be compared and used as keys.
+    // Protocol code uses ipBytes(), which keeps the original form.
     return base::IpAddress::fromBytes(ipBytes())->withScopeId(scope).unmapped();
 }
 

@@ -18,8 +18,8 @@ constexpr unsigned kMaxWidth = 12;
 constexpr std::uint32_t kCodes = 1u << kMaxWidth;
 /// Strings up to this length are copied with one fixed-size copy.
 constexpr std::uint32_t kCopyChunk = 32;
-/// Output capacity is reserved at the compression ratio typical of member lists, then resized in
-/// steps of kGrowthStep.
+/// The initial output capacity assumes kTypicalRatio, the typical compression ratio of a member
+/// list. The output then grows in steps of up to kGrowthStep bytes.
 constexpr std::size_t kTypicalRatio = 16;
 constexpr std::size_t kGrowthStep = 65536;
 
@@ -80,7 +80,8 @@ private:
     std::size_t m_position = 0;
 };
 
-/// Identity table of all byte values, padded so that a fixed-size copy stays in bounds.
+/// Table in which entry i holds the byte value i. It is padded so that a fixed-size copy stays in
+/// bounds.
 constexpr auto kLiterals = [] {
     std::array<std::uint8_t, kClear + kCopyChunk> bytes{};
     for (std::size_t i = 0; i < kClear; ++i) {
@@ -182,8 +183,9 @@ void LzwEncoder::encode(base::BytesView input, base::Bytes& out) {
     out.resize(static_cast<std::size_t>(run.bits.finish() - out.data()));
 }
 
-/// Decoder string table. Every string already occurs in the output (the previous string plus the
-/// next byte), so an entry is an offset and a length, and no prefix chains are needed.
+/// String table of the decoder. Each new string is the previous string plus the next byte, so it
+/// already occurs in the output. An entry therefore needs only an offset and a length instead of a
+/// prefix chain.
 struct LzwDecoder::Table {
     struct Entry {
         std::uint32_t start = 0;
@@ -202,7 +204,8 @@ struct LzwDecoder::Table {
 struct LzwDecoder::Run {
     Table& table;
     base::Bytes& out;
-    /// Offset in `out` at which this run starts. All other offsets and sizes are relative to it.
+    /// Offset in `out` at which the output of this decoding run starts. All other offsets and sizes
+    /// are relative to this offset.
     std::size_t begin;
     std::uint8_t* first;
     std::size_t limit;
@@ -243,13 +246,15 @@ struct LzwDecoder::Run {
         } else {
             std::memmove(to, from, entry.length);
         }
-        // In the KwKwK case, the last byte of the string is the first byte that was just written.
+        // A code may refer to the entry that is just being defined (LZW's KwKwK case). The string's
+        // last byte then equals its first byte, which was only just written, so copy the last byte
+        // again.
         to[entry.length - 1] = from[entry.length - 1];
     }
 
     LzwResult data(std::uint32_t code) {
-        // All codes up to `high` are defined, except directly after a clear code, when only
-        // literals are.
+        // All codes up to `high` are defined. Directly after a clear code, only the literals are
+        // defined.
         if (code > high) {
             return LzwResult::Corrupt;
         }

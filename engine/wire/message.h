@@ -35,8 +35,9 @@ const char* messageTypeName(std::uint8_t type);
 /// Wire values of a node's state. Only push/pull messages carry them.
 enum class NodeState : std::uint8_t { Alive = 0, Suspect = 1, Dead = 2, Left = 3 };
 
-// One struct per message type (protocol.md 1.2). Strings and bytes are views into the decoded
-// packet or into data owned by the encoding caller.
+// The following structs represent one message type each (protocol.md 1.2). Their strings and bytes
+// are views. After decoding, they point into the packet. For encoding, they point into data that
+// the caller owns.
 
 struct Ping {
     std::uint32_t seqNo = 0;
@@ -89,7 +90,8 @@ struct Alive {
     std::string_view node;
     base::BytesView addr;
     std::uint16_t port = 0;
-    /// Empty metadata is encoded as nil. Peers use the two interchangeably (protocol.md 1.3).
+    /// Empty metadata is encoded as nil. Peers treat nil and empty metadata as equivalent
+    /// (protocol.md 1.3).
     base::BytesView meta;
     /// Normally six bytes (pMin, pMax, pCur, dMin, dMax, dCur), but a peer may send any length.
     base::BytesView vsn;

@@ -10,10 +10,10 @@
 namespace swimscope::wire {
 
 /// Zero-copy msgpack reader that accepts the variants in protocol.md 1.4: byte strings in any
-/// string, binary or integer-array form, nil as the zero value, and over-wide integers. A
-/// general-purpose library would hide the integer encoding, which matters here because `01` is a
-/// valid bool and `cc 01` is not.
-/// Each read returns false on invalid input and leaves the position unspecified.
+/// string, binary or integer-array form, nil as the zero value, and integers that are wider than
+/// necessary. A general-purpose library would hide how an integer was encoded. The encoding matters
+/// here, because `01` is a valid bool and `cc 01` is not. Each read returns false on invalid input
+/// and leaves the position unspecified.
 class MsgpackReader {
 public:
     enum class StructForm { Map, Array };

@@ -11,8 +11,8 @@ namespace {
 /// Lower bound on the size of a realistic entry, used to reserve memory without trusting the
 /// declared count.
 constexpr std::size_t kMinNodeBytes = 48;
-/// Bounds the comparisons per entry. Real clusters have few version combinations, but a peer can
-/// send any number.
+/// Maximum number of samples that each new entry is compared with. Real clusters have few version
+/// combinations, but a peer can send any number of them.
 constexpr std::size_t kSamplesCompared = 16;
 
 }  // namespace

@@ -25,12 +25,14 @@ public:
     std::size_t size() const { return m_offsets.size(); }
     PushNodeState operator[](std::size_t index) const;
     std::vector<PushNodeState> all() const;
-    /// Returns representative entries in order, including the first for each combination of state
-    /// and versions. Sufficient for checks that depend only on those two fields.
+    /// Returns a subset of the entries in their original order. It includes the first entry for
+    /// each combination of state and versions, so it is sufficient for checks that depend only on
+    /// those two fields.
     std::span<const PushNodeState> samples() const { return m_samples; }
 
 private:
-    /// Marks an offset whose remaining bits are an index into m_nonCanonical.
+    /// If this bit is set in an element of m_offsets, the remaining bits are an index into
+    /// m_nonCanonical instead of an offset.
     static constexpr std::uint32_t kNonCanonicalFlag = 1u << 31;
 
     void addSample(const PushNodeState& node);

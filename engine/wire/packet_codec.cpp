@@ -22,8 +22,9 @@ std::uint32_t readBigEndian32(base::BytesView bytes) {
            std::uint32_t{bytes[2]} << 8 | bytes[3];
 }
 
-/// Packets up to this size, which includes a bare ack, never shrink: they need at least seven
-/// codes, or 11 bytes with the clear and end codes, plus a 13-byte wrapper.
+/// Compression never shrinks a packet of this size or smaller, such as a bare ack. Such a packet
+/// needs at least seven LZW codes, which take 11 bytes together with the clear and end codes. The
+/// compress message adds another 13 bytes.
 constexpr std::size_t kMinCompressibleSize = 24;
 
 /// Replaces the packet with its compressed form if that is smaller.
@@ -232,7 +233,8 @@ void PacketDecoder::unwrapCompress(base::BytesView message, std::size_t depth, P
     std::size_t written = 0;
     const LzwResult result =
         lzwDecompress(compress->buf, m_maxInflated - m_inflatedTotal, inflated, written);
-    // Corrupt parts also count against the budget, and an oversized part exhausts it.
+    // The output of a corrupt part also counts against the packet's decompression limit. An
+    // oversized part uses up the entire limit.
     m_inflatedTotal = result == LzwResult::TooLarge ? m_maxInflated : m_inflatedTotal + written;
     switch (result) {
         case LzwResult::Ok:
@@ -251,7 +253,8 @@ void PacketDecoder::unwrapCompress(base::BytesView message, std::size_t depth, P
 
 base::Bytes encodePacket(std::span<const base::BytesView> messages, const Security& security,
                          const PacketOptions& options, base::Bytes storage) {
-    // With compression, the checksum header is inserted afterward instead of reserved.
+    // Without compression, space for the checksum header is reserved in advance. With compression,
+    // the header is inserted after the packet has been compressed.
     const bool crcInPlace = options.crc && !options.compress;
     base::Bytes packet = packMessages(messages, crcInPlace ? kCrcHeader : 0, std::move(storage));
     if (packet.empty()) {

@@ -34,9 +34,9 @@ public:
     /// Receives a ping, indirect ping, ack, nack, suspect, alive, dead or user message, without its
     /// type byte. `body` is valid only during the call.
     virtual void message(MessageType type, base::BytesView body) = 0;
-    /// Announces the messages (with type bytes) that are about to be delivered, so that the sink
-    /// can prefetch data for them. The span is valid until the call with an empty span that follows
-    /// the last message.
+    /// Passes the messages that are about to be delivered, including their type bytes, so that the
+    /// sink can prefetch data for them. After the last message, this function is called again with
+    /// an empty span. `messages` stays valid until then.
     virtual void prefetchMessages(std::span<const base::BytesView> messages) {
         static_cast<void>(messages);
     }

@@ -307,8 +307,9 @@ StreamDecoder::Progress StreamDecoder::readCompressed() {
     return Progress::NeedMore;
 }
 
-/// Scans one value at a time. Only the header is decoded, for its counts, because views into the
-/// buffer would be invalidated when it grows.
+/// Scans one msgpack value at a time. Only the header is decoded here, because its counts are
+/// needed. The other values are decoded later, because views into the buffer become invalid when
+/// the buffer grows.
 StreamDecoder::Progress StreamDecoder::readValue() {
     if (m_complete && m_headerDone) {
         // The buffer is complete, so finish() can decode the values in a single pass.

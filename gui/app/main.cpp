@@ -35,7 +35,8 @@ namespace {
 using namespace swimscope::gui;
 
 constexpr int kExitBadOptions = 2;
-/// Qt, GLib and the display libraries abort or misreport the cause if they lack file descriptors.
+/// Number of file descriptors needed at startup. If Qt, GLib or the display libraries run out of
+/// descriptors, they abort or report a misleading error.
 constexpr std::size_t kStartupDescriptors = 24;
 
 /// Returns true if the user chose a Qt style. Must run before QApplication removes `-style` from
@@ -108,8 +109,9 @@ QString findProfileId(const ProfileStore& profiles, const QString& name) {
     return {};
 }
 
-/// Session to end from the atexit handler. Qt exits immediately when the X server connection is
-/// lost, for example at logout, and peers would otherwise mark the local node as failed.
+/// The session that the atexit handler shuts down. Qt exits immediately when the X server
+/// connection is lost, for example at logout. Without a graceful leave, peers would mark the local
+/// node as failed.
 SessionBridge* sessionAtExit = nullptr;
 
 void leaveAtExit() {
@@ -158,8 +160,8 @@ int run(const StartOptions& options) {
         ScreenshotTour::captureWelcomeScreen(window, options.screenshotDirectory);
     }
     if (!profileId.isEmpty()) {
-        // Defer to the event loop, because this may open a dialog during which a signal or the
-        // screenshot tour must be able to quit.
+        // Defer the call until the event loop runs. It may open a dialog, and a termination signal
+        // or the screenshot tour must be able to quit the application while that dialog is open.
         QTimer::singleShot(0, &window,
                            [&] { window.startProfile(profileId, options.profileKeys); });
     }

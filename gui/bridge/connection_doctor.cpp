@@ -40,10 +40,12 @@ QString ConnectionDoctor::check(const ConnectionSettings& settings) {
     }
     session::LiveSettings liveSettings = *mapped;
     liveSettings.mode = AccessMode::ObserveTcp;
-    // A running session may already use the configured port, and a check advertises no address.
+    // Clear the bind address, because a running session may already use its port. Also clear the
+    // advertised address, which a check does not use.
     liveSettings.bind.clear();
     if (!std::exchange(liveSettings.advertise, {}).empty()) {
-        // An advertised address forwards only the node's own port, so skip the inbound check.
+        // Traffic to the advertised address is forwarded only to the local node's configured port,
+        // which the check does not use. Skip the inbound check.
         liveSettings.tunePoller = [](poller::PollerOptions& options) { options.self.reset(); };
     }
     // The state files belong to the main session, so the check must not write them.

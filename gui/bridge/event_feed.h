@@ -8,13 +8,13 @@
 
 namespace swimscope::gui {
 
-/// Buffers session events and passes them to the models in slices, one per event loop iteration, so
-/// that a flood does not block input and painting. Further events wait in the session's queue,
-/// which is bounded and reports dropped events.
+/// Buffers session events and passes them to the models in slices, one slice per event loop
+/// iteration, so that a flood of events does not block input and painting. Further events wait in
+/// the session's queue. That queue is bounded and reports any events that it drops.
 class EventFeed {
 public:
-    /// Events per slice, a few tens of milliseconds of work for the models. With smaller slices,
-    /// repainting would dominate.
+    /// Number of events per slice. The models process this many in a few tens of milliseconds. With
+    /// smaller slices, most of the time would be spent repainting.
     static constexpr std::size_t kSliceSize = 2000;
 
     /// Appends the events that the session has produced since the last call.

@@ -51,8 +51,8 @@ QString validateSettings(const ConnectionSettings& settings) {
     return checked ? QString() : engineText(checked.error().phrase());
 }
 
-/// No wake-up is needed. The timer polls for events, so a busy engine costs no more than an idle
-/// one.
+/// Empty wake-up callback for the session. A timer polls for events instead, so a busy engine
+/// causes no more wake-ups than an idle one.
 void noWakeUp() {}
 
 base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSettings& settings) {
@@ -224,7 +224,8 @@ void SessionBridge::ping(const QString& node) {
 }
 
 void SessionBridge::pollNow() {
-    // Without seeds, the command uses the session's own seeds and keeps its interval.
+    // A PollCluster command without seeds uses the session's seeds and leaves the poll interval
+    // unchanged.
     submit(session::SessionCommand{poller::PollerCommand{poller::PollCluster{}}});
 }
 
@@ -311,7 +312,8 @@ swim::CommandId SessionBridge::submit(session::SessionCommand command) {
 }
 
 void SessionBridge::drain() {
-    // While leaving, fetch even with a backlog, so the session's final event is seen promptly.
+    // During a leave, fetch new events even if the feed is not empty yet, so that the session's
+    // final event is detected promptly.
     if (m_feed.isEmpty() || m_leaving) {
         fillFeed();
     }
@@ -390,7 +392,8 @@ void SessionBridge::shutdownAsync() {
             notify();
         });
     } catch (const std::system_error& error) {
-        // The discarded closure has already destroyed the session, blocking the GUI thread.
+        // The thread did not start, so its lambda was discarded. That has already destroyed the
+        // session synchronously on the GUI thread.
         qWarning("Cannot start the shutdown thread: %s", error.what());
         notify();
     }

@@ -76,7 +76,7 @@ public:
     void pollNow();
     /// Changes the access mode of the running session. In Join mode, this contacts the seeds again.
     void setAccessMode(AccessMode mode);
-    /// Sets or clears the acknowledgment of dead nodes.
+    /// Marks dead nodes as acknowledged by the user, or removes that mark.
     void acknowledge(const QStringList& nodes, bool acknowledged);
     /// Restarts a demo node, or kills it without a graceful leave.
     void setDemoNodeRunning(const QString& node, bool running);
@@ -110,8 +110,9 @@ private:
     /// Destroys the session on a separate thread, because a graceful leave can take seconds.
     void shutdownAsync();
     void onShutdownFinished();
-    /// Emits stopped() and starts any pending session. Does nothing until the old session is
-    /// destroyed and its events are applied or no longer needed.
+    /// Emits stopped() and starts the next session if one is waiting. Does nothing until the old
+    /// session is destroyed and its events have been applied. If a new session is waiting, the
+    /// remaining events do not delay it.
     void finishIfDrained();
 
     NodeTableModel m_nodes;

@@ -10,10 +10,11 @@ namespace swimscope::gui {
 /// Converts the connection dialog's settings to session settings. Returns an error for an unknown
 /// timing profile. The session validates addresses and keys.
 base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& settings);
-/// Returns true if the tags would make peers treat the local node as a server and the user has not
-/// confirmed that.
+/// Returns true if the tags would make peers treat the local node as a Consul or Nomad server and
+/// the user has not confirmed this role.
 bool actsAsServer(const ConnectionSettings& settings);
-/// Returns the translated session::catalogWarning(), or an empty string if there is none.
+/// Returns a translated warning if Consul would register the local node in its catalog, or an empty
+/// string otherwise. See session::catalogWarning().
 QString joinWarning(const ConnectionSettings& settings);
 /// Converts a lab request to lab settings. The session validates the script.
 base::Result<session::LabSettings> toLabSettings(const LabRequest& request);

@@ -100,7 +100,7 @@ void LabPage::makeSidePanel() {
         updateLayout();
     });
     connect(&m_model, &LabModel::selectionChanged, this, &LabPage::onSelection);
-    // When the lesson advances, show it again in place of the node details.
+    // When the lesson advances, show the lesson card again in place of the node details.
     connect(m_lesson, &LessonCard::stepChanged, this, [this] {
         m_nodeOverLesson = false;
         updateLayout();

@@ -43,9 +43,9 @@ private:
     void makeViews();
     QWidget* makeView(View view);
     void makeSidePanel();
-    /// Adapts the layout to the page size. On a narrow page a button toggles the side panel. On a
-    /// short page the lesson card moves into the side panel, where node details replace it while a
-    /// node is selected.
+    /// Adapts the layout to the page size. On a narrow page, a button toggles the side panel. On a
+    /// short page, the lesson card moves into the side panel. While a node is selected, the node
+    /// details replace the card there.
     void updateLayout();
     void moveLesson(bool toSide);
     void onSelection();

@@ -56,7 +56,8 @@ void RowMenu::attach(QAbstractScrollArea& view, TablePage& page, SideBar::View p
     };
     view.setContextMenuPolicy(Qt::CustomContextMenu);
     connect(&view, &QWidget::customContextMenuRequested, this, openAt);
-    // Qt already opens the menu at the same position for the menu key, but not for Shift+F10.
+    // Qt handles the menu key but not Shift+F10. Make Shift+F10 open the menu at the position that
+    // Qt uses for the menu key.
     connect(new QShortcut(Qt::SHIFT | Qt::Key_F10, &view, nullptr, nullptr, Qt::WidgetShortcut),
             &QShortcut::activated, this, [&view, openAt] {
                 openAt(view.inputMethodQuery(Qt::ImCursorRectangle).toRect().center());

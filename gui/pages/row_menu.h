@@ -55,7 +55,8 @@ private:
 
     void open(QAbstractScrollArea& view, TablePage& page, SideBar::View pageId, const QPoint& at);
     void addNodeActions(QMenu& menu, const QString& member, SideBar::View pageId);
-    /// Adds Acknowledge and its undo for the dead nodes among `members`, where they apply.
+    /// Adds the Acknowledge action if `members` includes unacknowledged dead nodes. Adds the Undo
+    /// acknowledgment action if it includes acknowledged dead nodes.
     void addAcknowledgeActions(QMenu& menu, const QStringList& members);
     static QString acknowledgeTip();
     void addRowActions(QMenu& menu, TablePage& page) const;

@@ -29,8 +29,9 @@ QAbstractButton* checkedButtonInGroup(const QAbstractButton& button) {
     return nullptr;
 }
 
-/// Returns whether the filter should click `button` on Enter. Push buttons in dialogs already
-/// handle Enter; on check boxes and checked exclusive buttons, Enter goes to the default button.
+/// Returns whether the filter should click `button` when Enter is pressed. Push buttons in dialogs
+/// are excluded because they already handle Enter. Check boxes and checked exclusive buttons are
+/// excluded so that Enter reaches the default button.
 bool shouldClickOnEnter(const QAbstractButton& button) {
     const bool handlesEnter = qobject_cast<const QPushButton*>(&button) != nullptr &&
                               qobject_cast<const QDialog*>(button.window()) != nullptr;

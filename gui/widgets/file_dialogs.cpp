@@ -11,8 +11,8 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Returns whether `folder` is a directory on a real file system. Files in pseudo file systems can
-/// be endless, and the dialog reads every file in the folder.
+/// Returns whether `folder` is a directory on a real file system. The dialog reads every file in
+/// the folder, and reading a file in a pseudo file system such as /proc may never finish.
 bool isRegularFolder(const QString& folder) {
     return QFileInfo(folder).isDir() && QStorageInfo(folder).bytesTotal() > 0;
 }

@@ -37,8 +37,8 @@ void setDisabledReason(QAction& action, const QString& reason);
 /// Sets the object name, which tests use, and the accessible name, which screen readers use.
 void setWidgetNames(QWidget& widget, const QString& objectName, const QString& accessibleName = {});
 
-/// Adds a clear button to the field. Qt's built-in one searches the desktop's icon themes, which
-/// takes a twentieth of the startup time.
+/// Adds a clear button to the field. Qt's built-in clear button is avoided because it searches the
+/// desktop's icon themes, which takes 5% of the startup time.
 void addClearButton(QLineEdit& field);
 QLabel* makeLabel(QWidget* parent, const QString& objectName, TypeRole role = TypeRole::Body,
                   const char* tone = nullptr);
@@ -56,8 +56,8 @@ QFrame* makeHairline(QWidget* parent);
 /// Creates a horizontal or vertical layout without spacing or margins.
 QHBoxLayout* makeRow(QWidget* parent);
 QVBoxLayout* makeColumn(QWidget* parent);
-/// Placeholder for a view without content: an explanation and one action button. Their object names
-/// are `name` + "Empty" and `buttonName`.
+/// Placeholder for a view without content. It consists of an explanation with the object name
+/// `name` + "Empty" and an action button with the object name `buttonName`.
 struct EmptyPage {
     QWidget* page;
     QLabel* message;
@@ -67,10 +67,11 @@ EmptyPage makeEmptyPage(QWidget* parent, const QString& name, const QString& but
                         const QString& iconName);
 /// Creates a label in the view's viewport that explains why the view is empty.
 QLabel* makeEmptyNote(QAbstractScrollArea& view, const QString& objectName);
-/// Creates a transparent, vertical-only scroll area that takes no focus. A body that is set later
-/// instead of passed here keeps its own background.
+/// Creates a transparent scroll area that scrolls only vertically and does not accept focus. `body`
+/// is made transparent too, but a widget that is set later with setWidget() is not.
 QScrollArea* makeScrollArea(QWidget* parent, const QString& objectName, QWidget* body = nullptr);
-/// Makes the scroll area focusable so that the keyboard can scroll text without focusable children.
+/// Makes the scroll area focusable, so that the user can scroll it with the keyboard even if it
+/// contains no focusable widget.
 void enableKeyboardScrolling(QScrollArea& scroll);
 /// Sets the tab order of all widgets under `root` to their layout order, regardless of creation
 /// order.

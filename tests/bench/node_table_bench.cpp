@@ -62,9 +62,9 @@ double quantile(std::vector<double>& milliseconds, double share) {
                                                  static_cast<double>(milliseconds.size() - 1))];
 }
 
-/// Applies views from `range(1)` observers with `range(0)` rows each to the node table. Each view
-/// marks `range(2)` per thousand members as suspect. The set shifts with every view, so each one
-/// causes changes.
+/// Measures applying member views to the node table. The arguments are the number of rows per view,
+/// the number of observers, and the number of suspect members per thousand. Each view marks
+/// different members as suspect, so every view changes the table.
 void applyViews(benchmark::State& state) {
     const auto members = static_cast<std::size_t>(state.range(0));
     const auto observers = static_cast<std::size_t>(state.range(1));

@@ -19,7 +19,7 @@ std::size_t heapBytes() {
     return info.uordblks + info.hblkhd;
 }
 
-/// Schedules and removes one event in a queue of `range` events.
+/// Measures scheduling and removing one event. The benchmark argument is the queue length.
 void scheduleAndPop(benchmark::State& state) {
     sim::Scheduler scheduler;
     base::Random random(1);

@@ -39,7 +39,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     using namespace swimscope;
     const base::BytesView bytes(data, size);
     fuzz::readMemberList(bytes);
-    // The seeds are complete messages, so also try without the leading type byte.
+    // The seeds start with a message type byte, so also decode the input without its first byte.
     fuzz::readMemberList(bytes.subspan(bytes.empty() ? 0 : 1));
     fuzz::readState(bytes);
     return 0;

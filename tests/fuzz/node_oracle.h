@@ -86,7 +86,8 @@ private:
 
     void checkTransition(const swim::Member& member, std::set<State> from, State to) {
         const auto known = m_rows.find(member.name());
-        // A node without any event counts as dead, which is the initial state of an entry.
+        // A node for which no event has been emitted counts as dead, because new entries start in
+        // that state.
         require(from.contains(known == m_rows.end() ? State::Dead : known->second.state));
         require(member.state == to);
         if (known != m_rows.end()) {

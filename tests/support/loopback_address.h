@@ -5,8 +5,8 @@
 #include <unistd.h>
 
 /// Loopback addresses private to this process. Tests run in parallel, and on 127.0.0.1 another test
-/// could reuse a closed port and respond in place of a dead node. The cases with real peers use
-/// 127.64.0.0 to 127.191.255.255.
+/// could reuse a closed port and respond in place of a dead node. The range 127.64.0.0 to
+/// 127.191.255.255 is reserved for the test cases with real peers.
 namespace swimscope::test {
 
 /// Returns this process's loopback IP address with the last octet `number` (1 to 254).

@@ -2,7 +2,8 @@
 
 #include "engine/wire/message.h"
 
-/// Compares messages by the contents of their views, for use in test expectations.
+/// Equality operators for messages in test expectations. Byte and string views are compared by
+/// content.
 namespace swimscope::wire {
 
 inline bool operator==(const Ping& a, const Ping& b) {

@@ -36,7 +36,8 @@ public:
     explicit ScriptedPeer(poller::PollerOptions options = {}, wire::Security security = {})
         : poller(std::move(options), std::move(security), /*seed=*/1) {}
 
-    /// Returns the dial error: "" accepts the connection, and "silence" never responds.
+    /// Returns the error text for a connection attempt. An empty string accepts the connection. The
+    /// special value "silence" leaves the attempt unanswered.
     std::function<std::string(const base::Endpoint&)> dial = [](const auto&) { return ""; };
     std::function<StreamResponse(const base::Bytes& request)> stream = [](const auto&) {
         return StreamResponse{};

@@ -7,7 +7,7 @@
 #include "engine/sim/checks/invariant_checker.h"
 #include "engine/swim/event.h"
 
-/// Creates a member for hand-made events in invariant checker tests.
+/// Helpers that feed hand-made events to an invariant checker in tests.
 namespace swimscope::test {
 
 inline swim::Member simMember(const std::string& name, std::uint32_t incarnation, swim::State state,

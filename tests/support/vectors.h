@@ -53,8 +53,8 @@ inline base::Bytes hexBytes(const Json& value) {
     return out;
 }
 
-/// Generates the pseudorandom input of the vectors: the top byte of each x = x * 1664525 +
-/// 1013904223.
+/// Generates the pseudorandom input of the test vectors. Each step computes x = x * 1664525 +
+/// 1013904223 and outputs the top byte of x.
 inline base::Bytes lcgBytes(std::uint32_t seed, std::size_t length) {
     base::Bytes out(length);
     for (std::uint8_t& byte : out) {

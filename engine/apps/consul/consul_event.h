@@ -18,8 +18,9 @@ std::string makeConsulEventId(base::Random& random);
 SerfSlotEvent encodeConsulEvent(std::string_view id, std::string_view name,
                                 base::BytesView payload);
 
-/// Replaces the name and payload of a Consul user event with those that its sender entered, and
-/// sets `consul`. Returns any other event, or one with a malformed envelope, unchanged.
+/// Unwraps a Consul user event. Replaces the name and payload with the ones inside Consul's
+/// envelope, and sets the `consul` field. Other events, and events with a malformed envelope, are
+/// returned unchanged.
 UserEvent decodeConsulEvent(UserEvent event);
 
 }  // namespace swimscope::apps

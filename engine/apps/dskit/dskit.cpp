@@ -51,8 +51,8 @@ std::vector<DskitPair> decodeDskitState(base::BytesView bytes) {
     return pairs;
 }
 
-/// Parses the ring's map entry by entry to bound memory use. In a fully parsed message, an empty
-/// two-byte entry would take fifty times that size.
+/// Parses the ring's map one entry at a time to limit memory use. If the whole message were parsed
+/// at once, each empty two-byte entry would occupy about 100 bytes.
 std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::size_t limit) {
     constexpr std::uint8_t kEntry = 0x0a;
     const auto inflated = base::snappyDecompress(value, kMaxProtobuf);

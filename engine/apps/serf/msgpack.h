@@ -57,7 +57,7 @@ public:
     /// Reads a float64 or float32. Integers are rejected.
     bool read(double& out);
     bool skip() { return m_reader.skip(); }
-    /// Consumes the next value and returns true if it is nil.
+    /// If the next value is nil, consumes it and returns true. Any other value is left unread.
     bool takeNil();
 
     /// Returns the bytes that have not been read yet.

@@ -9,9 +9,10 @@
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
 
-/// A member's last known address according to a Serf agent. Serf's state names members that failed
-/// days ago but has no addresses, and memberlist reaps its entries within a minute. The address is
-/// therefore obtained with a name conflict query (protocol.md 8.2, _serf_conflict).
+/// Looks up a member's last known address at a Serf agent. Serf's push/pull state includes the
+/// names of members that failed days ago, but not their addresses. memberlist has the addresses but
+/// reaps its entries within a minute. The lookup therefore uses a name conflict query (protocol.md
+/// 8.2, _serf_conflict).
 namespace swimscope::apps {
 
 struct SerfMemberAddress {
@@ -23,9 +24,9 @@ struct SerfMemberAddress {
     bool operator==(const SerfMemberAddress&) const = default;
 };
 
-/// Encodes a lookup of `name` for a single agent, which neither rebroadcasts the query nor passes
-/// it to handlers. `queryLTime` is the agent's query clock, and `replyTo` is the local address for
-/// the response.
+/// Encodes a query that asks a single agent for the address of `name`. The agent neither
+/// rebroadcasts the query nor passes it to handlers. `queryLTime` is the agent's query clock, and
+/// `replyTo` is the local address for the response.
 base::Bytes encodeAddressQuery(std::string_view name, std::uint64_t queryLTime, std::uint32_t id,
                                const base::Endpoint& replyTo);
 
@@ -33,8 +34,9 @@ base::Bytes encodeAddressQuery(std::string_view name, std::uint64_t queryLTime, 
 /// know the name.
 std::optional<SerfMemberAddress> decodeAddressResponse(base::BytesView message);
 
-/// Returns the address of the agent that sent `query` if the query is a conflict vote on `name`. A
-/// lookup made with encodeAddressQuery() is not a vote: only a vote is broadcast.
+/// If `query` is a name conflict vote on `name`, returns the address of the agent that sent it.
+/// Queries from encodeAddressQuery() do not count as votes. They differ from votes in having the
+/// no-broadcast flag set.
 std::optional<base::Endpoint> conflictClaimant(const SerfQuery& query, std::string_view name);
 
 }  // namespace swimscope::apps

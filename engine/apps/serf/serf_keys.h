@@ -18,10 +18,10 @@ struct KeyQueryResult {
     std::optional<swim::Command> command;
 };
 
-/// Returns the response to a key query and the keyring change to apply (protocol.md 8.5). A member
-/// that ignores key changes is isolated by the next rotation, and a missing response fails the
-/// operator's command. A null or empty `ring` is never modified, because a first key would enable
-/// encryption on this node only.
+/// Returns the response to a key query and the keyring change to apply (protocol.md 8.5). Key
+/// queries cannot be ignored: the next key rotation would isolate the node, and the operator's
+/// command would fail without a response. A null or empty `ring` is never modified, because adding
+/// a first key would enable encryption on this node only.
 KeyQueryResult answerKeyQuery(std::string_view name, base::BytesView payload,
                               const wire::Keyring* ring);
 

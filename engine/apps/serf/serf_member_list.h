@@ -36,14 +36,14 @@ struct SerfListEntry {
 std::vector<SerfListEntry> buildSerfMemberList(
     const SerfPushPull& state, const std::function<bool(std::string_view name)>& isLive);
 
-/// Returns true if the agent that sent `state` has accepted a leave intent for the live node
-/// `member` that the node itself never received. The agent then shows the node as "leaving"
-/// indefinitely. `toMemberState` is the node's own state and must not be older than `state`.
-///
-/// An agent's status time for a member can exceed the member's own only after a leave intent from
-/// another node. A member that receives the intent refutes it. An isolated member instead adopts
-/// the time silently at its next push/pull; the states then match, but the agent shows "leaving"
-/// until its status time for the member increases again.
+/// Detects a leave intent that an agent accepted for the live node `member` but that `member` never
+/// received. Such an agent shows the member as "leaving" indefinitely. `state` is the agent's
+/// state. `memberState` is the member's own state and must not be older than `state`.
+/// The agent's status time for the member can exceed the member's own status time only if another
+/// node sent a leave intent for the member. A member that receives the intent refutes it. A member
+/// that was isolated misses the intent and adopts the newer time at its next push/pull without
+/// refuting. The two states then match, but the agent shows "leaving" until its status time for the
+/// member increases again.
 bool hasStaleLeaveIntent(const SerfPushPull& state, const SerfPushPull& memberState,
                          const std::string& member);
 

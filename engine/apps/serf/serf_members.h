@@ -63,7 +63,8 @@ private:
         std::uint64_t ltime = 0;
         /// Time at which memberlist reaped the member.
         std::optional<base::Instant> reapedAt = {};
-        /// Removed with `force-leave -prune`. Agents erase such a member, so left() omits it.
+        /// True if the member was removed with `force-leave -prune`. Agents erase such a member, so
+        /// leftMembers() omits it.
         bool pruned = false;
     };
     /// A buffered intent for a node that memberlist has not reported yet.

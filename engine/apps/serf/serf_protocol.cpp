@@ -138,8 +138,8 @@ bool SerfProtocol::handleSerfMessage(base::BytesView bytes) {
         case SerfType::KeyRequest:
         case SerfType::KeyResponse:
         case SerfType::PushPull:
-            // Ignore responses, since the local node sends no queries, and types that occur only
-            // inside other messages.
+            // These types are ignored. Responses are not expected, because the local node sends no
+            // queries. The other types occur only inside other messages.
             return true;
     }
     return false;
@@ -261,7 +261,8 @@ bool SerfProtocol::handleRelay(base::BytesView bytes) {
 }
 
 void SerfProtocol::broadcastJoinIntent() {
-    // While another node owns the name, a join intent would cancel that node's graceful leave.
+    // Send no join intent during a leave or a name conflict. If another node owns the name, the
+    // intent would cancel that node's graceful leave.
     if (m_leave != LeaveState::NotLeaving) {
         return;
     }
@@ -330,15 +331,16 @@ base::Status SerfProtocol::setMeta(base::BytesView meta) {
     return {};
 }
 
-// A leave must have exactly one Lamport time. Serf before 0.9.3 rebroadcasts a newer intent for a
-// leaving or left member every time it receives it, because it does not store the newer time.
+// All copies of the leave intent must carry the same Lamport time. Serf before 0.9.3 does not store
+// the time of a newer intent for a member that is already leaving or has left. It would therefore
+// rebroadcast such an intent every time it received it.
 void SerfProtocol::sendLeaveIntent() {
     const SerfLeave leave{m_clock.stamp(), m_nodeName, false};
     m_members.markSelfLeaving(leave.ltime);
     const base::Bytes intent = encode(leave);
     m_broadcasts.queue(RebroadcastQueue::Kind::Intents, intent, kLeaveTicket);
-    // The direct copies go out first: an agent that learns this time from a push/pull treats it as
-    // a join and then ignores the intent.
+    // Send the intent directly to the members first. If an agent learned the intent's Lamport time
+    // from a push/pull instead, it would treat that time as a join and then ignore the intent.
     std::size_t byStream = kTcpLeaveIntents;
     for (std::string& name : m_members.livePeers(kMaxDirectLeaveIntents)) {
         if (byStream > 0) {

@@ -46,8 +46,9 @@ void SerfProtocol::mergeRemoteState(base::BytesView bytes, bool join) {
             continue;
         }
         m_clock.witness(intent.ltime);
-        // Do not rebroadcast this synthetic intent. Peers would treat it as new and advance their
-        // clocks, and each push/pull would then produce a newer one.
+        // Do not rebroadcast this intent, which was derived from the push/pull state. Peers would
+        // treat it as new and advance their clocks, and each push/pull would then produce a newer
+        // intent.
         if (m_members.handleLeaveIntent(m_now, intent) == SerfMembers::IntentAction::Refute) {
             broadcastJoinIntent();
         }

@@ -34,8 +34,8 @@ std::optional<sim::HostId> findHost(const std::string& name, const session::LabF
                               : std::optional(static_cast<sim::HostId>(found - all.begin() + 1));
 }
 
-/// Replaces node names with the numbered host names that scripts use, because external nodes have
-/// arbitrary names.
+/// Joins the tokens into a script line, replacing each node name with the numbered host name that
+/// scripts use. This is needed because external nodes can have arbitrary names.
 std::string toScriptNames(const Tokens& tokens, const session::LabFrame& frame) {
     std::string text;
     for (const std::string& token : tokens) {
@@ -114,8 +114,9 @@ std::optional<session::LabCommand> parsePlayback(const Tokens& tokens) {
     return std::nullopt;
 }
 
-/// Returns true if the line should be tried as a script action. Commands that exist in both
-/// grammars are console commands, except `leave NODE`.
+/// Returns true if the line should be parsed as a simulation script action. Some commands exist
+/// both in scripts and in the node console. These are treated as console commands, except for
+/// `leave NODE`.
 bool isScriptCommand(const Tokens& tokens) {
     constexpr std::array kSharedCommands{"leave", "join", "broadcast", "send", "key"};
     const bool isShared = std::find(kSharedCommands.begin(), kSharedCommands.end(),

@@ -12,7 +12,8 @@ namespace swimscope::cli {
 
 /// Request to print the current state of all lab nodes.
 struct ShowNodes {};
-/// Request to print an example program, identified by its index in the lab's invitation.
+/// Request to print one of the example programs that can join the lab as an external node. `index`
+/// selects the program.
 struct ShowProgram {
     std::size_t index = 0;
 };

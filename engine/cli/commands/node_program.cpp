@@ -35,14 +35,16 @@ constexpr std::size_t kFlushThreshold = 1u << 16;
 /// After the session has ended, remaining output is discarded if the reader accepts nothing for
 /// this long.
 constexpr std::chrono::seconds kFlushTimeout{1};
-/// Evaluating a cluster of this size leaves megabytes of freed memory on the heap.
+/// Number of members at or above which the heap is trimmed after a status update. Evaluating such a
+/// cluster leaves megabytes of freed memory on the heap.
 constexpr std::size_t kLargeCluster = 20000;
 constexpr int kQuittingPollMs = 100;
 /// Events that follow the previous batch within this time are printed together.
 constexpr std::chrono::milliseconds kBatchDelay{10};
 
-/// Returns true for a join or leave event of the local node itself. These are hidden because they
-/// do not show whether the cluster lists the node, which the connection state reports.
+/// Returns true for a join or leave event of the local node itself. Text output omits these events,
+/// because they do not show whether peers list the local node. The connection state reports that
+/// instead.
 bool isLocalNodeEvent(const events::EventRecord& report, const std::string& name) {
     const auto* event = std::get_if<swim::Event>(&report.event);
     const auto* joined = event == nullptr ? nullptr : std::get_if<swim::Joined>(event);
@@ -93,7 +95,8 @@ private:
     std::unique_ptr<session::Session> m_session;
     LineReader m_lines;
     events::EventBatch m_batch;
-    /// True if the output backlog left events or input lines unprocessed.
+    /// True if processing stopped because of an output backlog, so that events or input lines
+    /// remain.
     bool m_interrupted = false;
     std::size_t m_printed = 0;
     std::string m_name;

@@ -40,7 +40,7 @@ constexpr base::Duration kSamplingPollInterval = std::chrono::seconds(30);
 
 using PendingFetches = std::map<swim::CommandId, std::string>;
 
-/// Returns the pending fetch for an endpoint, or end().
+/// Returns the outstanding member list request for `endpoint`, or end() if there is none.
 PendingFetches::iterator findFetch(PendingFetches& fetches, const base::Endpoint& endpoint) {
     return std::find_if(fetches.begin(), fetches.end(), [&endpoint](const auto& entry) {
         const auto seed = base::parseSeed(entry.second, poller::PollerOptions().defaultPort);
@@ -96,7 +96,8 @@ private:
     std::unique_ptr<session::Session> m_session;
     events::EventBatch m_batch;
     std::size_t m_handled = 0;
-    /// True if the output backlog left part of the batch unprocessed.
+    /// True if processing stopped because of an output backlog, so that part of the event batch
+    /// remains.
     bool m_interrupted = false;
 
     PendingFetches m_fetches;
@@ -113,7 +114,7 @@ private:
     struct Retry {
         /// The session switched to a key that the nodes accept.
         bool keySwitched = false;
-        /// A single poll was inconclusive and has been repeated once.
+        /// A one-shot poll was inconclusive, and its only retry has already been scheduled.
         bool undecided = false;
     };
     Retry m_retry;
@@ -377,9 +378,9 @@ void PollProgram::diagnose(const std::string& address) {
     }
 }
 
-/// Schedules a second round for a one-shot poll if needed. Views may differ only because gossip was
-/// still spreading, and failed members can be polled only after their addresses have been looked
-/// up.
+/// Schedules a second round for a one-shot poll if the first round was inconclusive. There are two
+/// such cases. Member views may differ only because gossip was still spreading. A failed member may
+/// not have been polled because its address is still being looked up.
 bool PollProgram::scheduleRecheck(const events::EventRecord& report) {
     const bool awaitsLookup =
         m_options.settings.lookUpFailed && m_printer.hasMemberWithoutAddress();

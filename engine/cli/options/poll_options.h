@@ -24,8 +24,8 @@ struct PollProgramOptions {
     std::optional<base::Duration> interval;
     /// Maximum run time (--for).
     std::optional<base::Duration> duration;
-    /// Total ping rate for gossip sampling, or request rate per helper node for a connectivity
-    /// measurement. Zero selects the default.
+    /// Requests per second. For gossip sampling, this is the total ping rate. For a connectivity
+    /// measurement, it is the rate per node that is asked to probe. Zero selects the default.
     double perSecond = 0;
 };
 

@@ -84,7 +84,8 @@ public:
         return begin("reaped").add("node", e.name).finish();
     }
     std::string operator()(const swim::SelfRefuted& e) {
-        // A suspicion at the maximum incarnation cannot be refuted.
+        // An incarnation of 0 means that the local node could not refute the suspicion, because the
+        // suspicion had the maximum incarnation.
         JsonLine line = begin(e.incarnation == 0 ? "accused" : "refuted");
         line.add("node", m_self).add("self", true).add("incarnation", e.incarnation);
         if (!e.suspectedBy.empty()) {
@@ -252,7 +253,8 @@ public:
             const swim::Member& row = e.members[i];
             e.members[std::min(i + wire::IdentityRef::kPrefetchDistance, e.members.size() - 1)]
                 .identity.prefetch();
-            // Reuse the suffix, because consecutive members often have the same state and metadata.
+            // Reuse the formatted fields at the end of the line where possible, because consecutive
+            // members often have the same state and metadata.
             if (before == nullptr || before->incarnation != row.incarnation ||
                 before->state != row.state ||
                 !base::equal(before->identity->meta(), row.identity->meta())) {

@@ -28,8 +28,8 @@ private:
         session::HostStatus truth{};
         std::optional<swim::State> reported;
         std::array<std::uint32_t, 4> votes{};
-        /// For an external node, whether it was polled recently and which members it does not
-        /// report as alive.
+        /// These fields apply to external nodes. `polled` is true if the node was polled recently.
+        /// `nonAlive` contains the members that the node does not report as alive.
         bool polled = false;
         std::map<std::string, std::string> nonAlive;
 

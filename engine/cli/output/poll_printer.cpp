@@ -100,7 +100,8 @@ std::string PollPrinter::tableText() const {
     } else if (m_subcommand == PollSubcommand::Connectivity && !m_links.empty()) {
         text = connectivityText(m_links);
     }
-    // A cluster poll already has a finding for each unreachable member.
+    // List the addresses that did not respond, unless a diagnosis or a finding already covers them.
+    // A poll of the whole cluster produces a finding for each unreachable member.
     for (const auto& [address, silent] : m_unanswered) {
         const bool explained = (m_subcommand == PollSubcommand::Poll && !silent.name.empty()) ||
                                m_explained.count(address) > 0;
@@ -188,8 +189,9 @@ bool PollPrinter::isComplete() const {
             return std::all_of(m_pings.begin(), m_pings.end(),
                                [](const auto& entry) { return entry.second; });
         case PollSubcommand::Poll:
-            // Verdicts cover unresponsive members. An address without a node name was requested
-            // explicitly.
+            // A known member that does not respond still gets a verdict, so the poll counts as
+            // complete. An unresponsive address without a node name was requested explicitly, so it
+            // makes the poll incomplete.
             return m_skippedCount == 0 &&
                    std::none_of(m_unanswered.begin(), m_unanswered.end(),
                                 [](const auto& entry) { return entry.second.name.empty(); });
@@ -210,7 +212,8 @@ bool PollPrinter::isHealthy() const {
     const bool hasProblem = std::any_of(findings.begin(), findings.end(), [](const auto& finding) {
         return finding.severity != diagnosis::Severity::Info;
     });
-    // A fetch concerns single member lists only, so the overall cluster health does not apply.
+    // The overall cluster health does not apply to PollSubcommand::Fetch, which only retrieves
+    // individual member lists.
     return !hasProblem && m_complete &&
            (m_subcommand == PollSubcommand::Fetch || m_status->headline.healthy);
 }

@@ -42,8 +42,8 @@ public:
     const std::optional<base::Instant>& undecidedUntil() const { return m_status->undecidedUntil; }
     /// Returns true if there is a failed member whose address is in no member list.
     bool hasMemberWithoutAddress() const;
-    /// Stops printing member rows, which were already printed. Further events only update the
-    /// verdicts and findings.
+    /// Starts the second round of a one-shot poll. Member rows are not printed again, so further
+    /// events only update the verdicts and findings.
     void beginRecheck() { m_rowsPrinted = true; }
 
     /// Returns true if there are no problems and all requested measurements succeeded.
@@ -59,8 +59,8 @@ private:
     std::string roundText() const;
     std::string tableText() const;
     bool isComplete() const;
-    /// Returns true if the run is continuous, so findings are printed as they appear and are
-    /// resolved.
+    /// Returns true if the run is continuous. Each finding is then printed when it appears and
+    /// again when it is resolved.
     bool isStreaming() const { return m_repeats || m_subcommand == PollSubcommand::SampleGossip; }
 
     const PollSubcommand m_subcommand;

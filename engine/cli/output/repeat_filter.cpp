@@ -10,7 +10,8 @@ namespace swimscope::cli {
 
 namespace {
 
-/// Maximum number of series tracked per source. Further lines are grouped by topic only.
+/// Maximum number of series that are tracked by topic and source. Above this limit, lines from new
+/// sources are grouped by topic only.
 constexpr std::size_t kMaxSeries = 256;
 
 /// Returns the template of a phrase, without the names and numbers in its arguments.
@@ -26,7 +27,8 @@ std::string templateKey(const base::Phrase& phrase) {
 /// scripts may wait for them.
 constexpr std::uint64_t kEqualMessages = 100;
 
-/// Identifies a series by topic and source. An empty topic means that the line is always printed.
+/// Identifies a series of repeated lines by their topic and source. An empty topic means that the
+/// line is always printed.
 struct SeriesKey {
     std::string topic;
     std::string source;

@@ -110,7 +110,8 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
     std::stable_sort(members.begin(), members.end(), [](const auto* a, const auto* b) {
         return sortRank(a->nodeVerdict()) < sortRank(b->nodeVerdict());
     });
-    // After the first poll no start time is known, so the SINCE column stays empty.
+    // After only one poll, the start time of every verdict is unknown, so the SINCE column stays
+    // empty.
     const bool anyOnsetKnown = std::any_of(members.begin(), members.end(), [](const auto* member) {
         return !member->sinceIsUpperBound();
     });

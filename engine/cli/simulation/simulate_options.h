@@ -10,8 +10,8 @@
 namespace swimscope::cli {
 
 struct SimulateOptions {
-    /// If unset, the script's values apply, or 50 nodes, seed 1 and one minute by default. A cold
-    /// start without a duration runs until convergence.
+    /// An unset option takes its value from the script. The defaults are 50 nodes, seed 1 and a
+    /// duration of one minute. A cold start without a duration runs until the cluster converges.
     std::optional<std::size_t> nodes;
     std::optional<std::uint64_t> seed;
     std::optional<base::Duration> duration;
@@ -20,8 +20,8 @@ struct SimulateOptions {
     std::string run;
     bool converged = false;
     bool json = false;
-    /// Instead of a script, injects random faults and then heals them, for `runs` consecutive
-    /// seeds.
+    /// If true, the simulation injects random faults and then heals them, instead of running a
+    /// script. It repeats this for `runs` consecutive seeds.
     bool adversary = false;
     std::size_t runs = 1;
 };

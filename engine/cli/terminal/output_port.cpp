@@ -13,9 +13,10 @@
 
 namespace swimscope::cli {
 
-// A pipe or terminal is reopened to get a private file description that can be non-blocking. A
-// socket uses MSG_DONTWAIT, and a regular file does not block for long. As a fallback, a pipe that
-// polls writable accepts PIPE_BUF bytes without blocking.
+// Selects a way to write without blocking. A pipe or terminal is reopened, so that O_NONBLOCK can
+// be set on a private file description. A socket is written with MSG_DONTWAIT. A regular file does
+// not block for long. If reopening fails, each write is limited to PIPE_BUF bytes, which a pipe
+// accepts without blocking once poll() reports it as writable.
 OutputPort::OutputPort(int fd) : m_fd(fd) {
     struct stat status {};
     if (::fstat(fd, &status) != 0) {

@@ -42,9 +42,11 @@ enum class EndpointSign : std::uint8_t {
     LabelMismatch,     ///< Supports labels but expects a different one.
     LabelUnsupported,  ///< Does not support labels.
     Dskit,             ///< Uses memberlist over the dskit transport.
-    Swapped,           ///< The node listed for this address responds at the responder's address.
-    SharedAddress,     ///< The member list has several live nodes at this address.
-    OtherPort,         ///< The port is a known product port that is not used for gossip.
+    /// The node listed at the checked address responds at another address, which is listed for the
+    /// node that responded here.
+    Swapped,
+    SharedAddress,  ///< The member list has several live nodes at this address.
+    OtherPort,      ///< The port is a known product port that is not used for gossip.
 };
 
 /// A set of EndpointSign values.

@@ -19,7 +19,7 @@ std::vector<ReportedAddress> reportedAddresses(const ClusterSnapshot& snapshot,
     std::vector<ReportedAddress> all;
     for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
         const poller::ViewRow* row = snapshot.row(member, responder);
-        // Skip unidentified observers, which may be the member itself.
+        // Skip observers whose name is unknown, because such an observer may be the member itself.
         if (!row || row->state == poller::ReportedState::Dead ||
             row->state == poller::ReportedState::Left ||
             snapshot.view(responder).observer.empty()) {
@@ -89,7 +89,8 @@ bool findAddressClash(const ClusterSnapshot& snapshot, std::size_t member,
                 first ? *advertised : *otherAdvertised, first ? *otherAdvertised : *advertised));
             return true;
         }
-        // The other node's view is older, so it may advertise a different address by now.
+        // Report nothing yet if the other node's view predates the last change of this member's own
+        // entry. The other node may advertise a different address by now.
         const ViewMatrix& matrix = snapshot.matrix();
         const auto column = matrix.findObserver(otherName);
         if (!snapshot.isOneShot() && column &&

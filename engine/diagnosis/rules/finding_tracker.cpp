@@ -15,8 +15,8 @@ namespace {
 /// A finding that recurs within this time is reopened instead of reported as new.
 constexpr base::Duration kReopenWindow = std::chrono::seconds(30);
 
-/// Bridges a single evaluation without the symptom, for example while peers lose and find a node or
-/// while a node misses a poll round.
+/// Keeps a finding active when a single evaluation does not detect its symptom. This happens, for
+/// example, while a node is flapping or when it misses a poll round.
 constexpr base::Duration kShortLinger = std::chrono::milliseconds(1500);
 
 /// Time until all nodes have been polled again: the five-second interval plus the duration of a
@@ -55,9 +55,9 @@ bool hasCulprit(const Finding& finding, const std::string& name) {
     return std::find(finding.nodes.begin(), culprits, name) != culprits;
 }
 
-/// Returns how long a finding stays as an info finding after it disappears. This applies to false
-/// suspicions, to recurring problems other than restarts, and to a suspicion that the next poll may
-/// show again.
+/// Returns how long a finding remains visible with info severity after it is no longer detected.
+/// The period is zero except for false suspicions, recurring problems other than restarts, and a
+/// suspicion that the next poll may show again.
 base::Duration dormancyPeriod(const Finding& finding, bool isRecurring) {
     return finding.cause == CauseCode::FalseSuspicions             ? 4 * kReopenWindow
            : isRecurring && finding.cause != CauseCode::Restarting ? kReopenWindow
@@ -173,7 +173,7 @@ bool FindingTracker::shouldLinger(base::Instant now, const Tracking& tracking,
 
 bool FindingTracker::isSuperseded(const Finding& finding) const {
     return std::any_of(m_findings.begin(), m_findings.end(), [&finding](const Finding& other) {
-        // A partition explains why a node suspects the other side.
+        // A partition explains why a node suspects the nodes in the other groups.
         if (other.cause == CauseCode::Partition && other.severity == Severity::Critical) {
             return std::find(other.nodes.begin(), other.nodes.end(), finding.subject) !=
                    other.nodes.end();

@@ -12,11 +12,11 @@
 
 namespace swimscope::diagnosis {
 
-/// Tracks findings across evaluations: it preserves their start times, sorts them and keeps the
-/// resolved ones. A finding that recurs within 30 seconds is reopened. An intermittent one, such as
-/// packet loss, stays active until it has not been seen for that long. When problems follow each
-/// other, the last one remains briefly as an info finding, so that a pause is not reported as
-/// healthy.
+/// Tracks findings across evaluations. It preserves their start times, sorts them and keeps the
+/// resolved ones. A finding that recurs within 30 seconds is reopened. An intermittent finding,
+/// such as packet loss, stays active until it has not been detected for 30 seconds. When problems
+/// occur in quick succession, the last finding remains briefly with info severity. This keeps the
+/// cluster from being reported as healthy between two problems.
 class FindingTracker {
 public:
     /// Replaces the active findings. If two have the same cause and subject, the first wins. An
@@ -73,7 +73,8 @@ public:
     FindingBuilder& since(base::Instant since, bool sinceIsUpperBound = false);
     /// Sets the start time unless an earlier one is already set.
     FindingBuilder& sinceEarliest(base::Instant since);
-    /// Marks the advice as removing a node. Use it only if the node is proven to be gone.
+    /// Marks the finding as one that advises removing a node. Use this only if the node is proven
+    /// to be gone.
     FindingBuilder& markAsRemoval();
     Finding build();
 

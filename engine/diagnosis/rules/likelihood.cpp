@@ -36,9 +36,10 @@ struct Prior {
     std::initializer_list<SymptomKind> symptoms;
 };
 
-/// Hand-written priors: the cost of each cause and the symptoms that it produces in real clusters,
-/// which simulation may not reproduce. Learned symptoms are added to these. Causes without symptoms
-/// are proven by their own evidence.
+/// Hand-written priors. Each entry gives the cost of a cause and the symptoms that it produces in
+/// real clusters, because the simulator may not reproduce all of them. The symptoms learned from
+/// simulation are added to these lists. A cause without listed symptoms is proven by its own
+/// evidence.
 const Prior kPriors[] = {
     {CauseCode::Dead,
      1.0,
@@ -155,8 +156,8 @@ double symptomCost(CauseCode cause, SymptomKind symptom) {
     constexpr double kCommonShare = 0.5;
     // A symptom that was never observed still gets a nonzero probability.
     constexpr double kMinShare = 1.0 / (kTrainingRuns + 1);
-    // Keeps the cost within the gap between two prior costs, so it only decides between equally
-    // common causes.
+    // This weight keeps a symptom's cost smaller than the difference between two prior costs.
+    // Symptoms therefore only break ties between equally common causes.
     constexpr double kWeight = 0.03;
     const double share = std::max(likelihood(cause, symptom).value_or(1), kMinShare);
     return share >= kCommonShare ? 0 : kWeight * std::log(kCommonShare / share);

@@ -81,8 +81,8 @@ private:
         }
     }
 
-    /// Returns true if only Swimscope nodes do not report the member alive. They join and leave
-    /// often, so their views may be incomplete.
+    /// Returns true if all observers that do not report the member alive are Swimscope nodes.
+    /// Swimscope nodes join and leave often, so their views may be incomplete.
     bool onlySwimscopeDisagrees(const Tally& tally) const {
         const std::size_t dissenters = tally.all() - tally.alive;
         if (m_swimscopeObservers == 0 || dissenters > m_swimscopeObservers || tally.alive == 0) {
@@ -129,7 +129,8 @@ private:
     }
 
     void checkReaped(const MemberStatus& status) {
-        // A single poll cannot distinguish this from a node that has just joined.
+        // A single poll cannot distinguish a node that peers have reaped from one that has just
+        // joined.
         const base::Instant due =
             status.history()->disputedSince.value_or(m_snapshot.now()) + m_snapshot.gossipTime();
         if (status.history()->disputedSince && m_snapshot.isOneShot() && m_snapshot.now() < due) {

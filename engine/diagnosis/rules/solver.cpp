@@ -72,7 +72,8 @@ public:
             choose(*best);
         }
         dropRedundant();
-        // Add notes last, because the first of two findings with the same cause and subject wins.
+        // Add the proven findings that explain no symptoms last. If two findings have the same
+        // cause and subject, only the first is kept.
         chooseProven(/*explaining=*/false);
         return m_chosen;
     }
@@ -151,8 +152,8 @@ private:
     std::vector<std::size_t> m_chosen;
 };
 
-/// Returns the hypothesis's finding with the explained symptoms added as evidence and their nodes
-/// added as affected nodes.
+/// Returns the finding of `hypothesis`, extended with the symptoms that it explains. Each symptom
+/// is added as evidence, and the symptom's node is added as an affected node.
 Finding withEvidence(const Hypothesis& hypothesis, const std::vector<std::size_t>& explains,
                      const std::vector<Symptom>& symptoms) {
     FindingBuilder finding(hypothesis.finding);

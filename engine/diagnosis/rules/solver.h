@@ -13,9 +13,9 @@ namespace swimscope::diagnosis {
 struct Hypothesis {
     /// The finding to report if the hypothesis is chosen.
     Finding finding;
-    /// The members whose symptoms the hypothesis explains, as far as its cause can produce them. It
-    /// also explains broken links with either end in this list, and suspicions started by its
-    /// culprits.
+    /// The members whose symptoms the hypothesis explains. Only symptoms that its cause can produce
+    /// are covered. The hypothesis also explains broken links that have an end in this list, and
+    /// suspicions started by the finding's culprits.
     std::vector<std::string> members;
     /// True if the evidence is conclusive, so the finding is always reported.
     bool proven = false;

@@ -29,7 +29,8 @@ void AddressHistory::handleView(const poller::MemberView& view) {
     if (!view.observer.empty()) {
         return recordName(view, view.observer);
     }
-    // The sender of the member list is uncertain, but a named ping may still have been answered.
+    // The node that sent the member list could not be identified. Record any names that were
+    // confirmed by a ping before or after the fetch.
     for (const std::string& name : {view.nameBefore, view.nameAfter}) {
         if (!name.empty()) {
             recordName(view, name);

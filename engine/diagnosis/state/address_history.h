@@ -29,7 +29,8 @@ public:
         std::vector<Period> periods;
 
         std::set<std::string> names() const;
-        /// Returns true if a name responded again after another one had, so both nodes are running.
+        /// Returns true if a node responded at this address again after a different node had
+        /// responded there. Both nodes must then be running.
         bool isAlternating() const;
     };
 

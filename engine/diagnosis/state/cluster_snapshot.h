@@ -52,8 +52,9 @@ public:
     const ReachabilityTracker& reachability() const { return m_reachability; }
 
     std::size_t memberCount() const { return m_members.size(); }
-    /// See MemberTracker::notable(). Any other member has no reachability data, suspicions, own
-    /// view or history, has not left, and is not a polled Swimscope node.
+    /// Returns the rows for which more is known than a unanimous alive state (see
+    /// MemberTracker::notable()). All other members have no reachability data, suspicions, own view
+    /// or history. They have not left and are not polled Swimscope nodes.
     const std::vector<std::size_t>& notable() const { return m_notable; }
     const MemberTraits& traits(std::size_t member) const { return m_traits[member]; }
     const MemberIndex& memberIndex() const { return m_memberIndex; }
@@ -62,8 +63,8 @@ public:
     Verdict verdict(std::size_t member) const { return traits(member).verdict(); }
     /// Returns true if the member has responded in the current round.
     bool isResponding(std::size_t member) const;
-    /// Returns how often peers recently lost the member and found it again while it kept responding
-    /// to polls.
+    /// Returns how often the member recently recovered from being reported down by peers, although
+    /// it kept responding to polls.
     std::int64_t recoveryCount(std::size_t member) const;
     /// Returns true if the member has recently recovered too often for chance.
     bool isFlapping(std::size_t member) const;

@@ -9,8 +9,9 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Returns the rows whose address hash, rotated by `rotation` bits, collides with that of another
-/// row. About 1 in 16 rows passes by chance.
+/// Returns the rows whose address hash collides with that of another row. The hash is rotated by
+/// `rotation` bits, and only its low bits are compared. About 1 in 16 rows is returned as a false
+/// positive.
 template <typename RowOf>
 std::vector<std::size_t> filterCollisions(std::span<const MemberTraits> members, std::size_t rows,
                                           RowOf rowOf, int rotation) {

@@ -18,11 +18,11 @@ struct MemberIndex {
     VerdictCounts counts;
     /// Members that may share an address with another member. Includes a few false positives.
     std::vector<std::size_t> addressCollisions;
-    /// Live peers that could be confused with another, because they have a node ID or a name that
-    /// is not normalized.
+    /// Live peers that must be checked for duplicate IDs or similar names, because they have a node
+    /// ID or a name that is not normalized.
     std::vector<std::size_t> ambiguousIdentities;
-    /// Members for which MemberTraits::isDialable() is false, and the number of remaining members
-    /// with a loopback address.
+    /// `undialableOrAbsent` lists the members for which MemberTraits::isDialable() is false.
+    /// `loopbackCount` is the number of other members that have a loopback address.
     std::vector<std::size_t> undialableOrAbsent;
     std::size_t loopbackCount = 0;
     /// One member for each distinct set of versions: the first alive one, or else the last one.

@@ -234,7 +234,8 @@ void MemberTracker::setStatus(std::size_t row, MemberStatus status) {
 }
 
 base::Ref<NodeEvaluation> MemberTracker::intern(NodeEvaluation evaluation) {
-    // In a healthy cluster, members differ only in these fields.
+    // Hash only the incarnation and the role. In a healthy cluster, members differ only in these
+    // fields.
     const std::size_t hash =
         evaluation.incarnation + std::hash<std::string>()(evaluation.role->role);
     base::Ref<NodeEvaluation>& last = m_evaluationCache[hash % m_evaluationCache.size()];
@@ -509,7 +510,8 @@ void MemberTracker::computeEvaluation(const Inputs& inputs, RowUpdate& update) {
     const bool early =
         inputs.isPolling && !inputs.hasCompletedRound && !votes.responds && !update.reach;
     now.nodeVerdict = early ? NodeVerdict() : diagnosis::computeVerdict(votes);
-    // An acknowledgment covers one outage. It survives a lost connection, which hides the verdict.
+    // The user's acknowledgment applies only to the current outage of the member. Keep it while the
+    // verdict is unknown, which happens when the connection to the cluster is lost.
     tracking.acknowledged = tracking.acknowledged &&
                             (now.verdict() == Verdict::Dead || now.verdict() == Verdict::Unknown);
     now.acknowledged = tracking.acknowledged;
@@ -574,8 +576,8 @@ void MemberTracker::updateAbsence(const Inputs& inputs, const RowUpdate& update,
                       kMaxAbsences);
         return;
     }
-    // Polls are expected to fail for a member that advertises another address than the one where it
-    // responded, so it is not absent.
+    // If a member responded at an address that it does not advertise, later polls are expected to
+    // fail. Such failures do not mean that the member is absent.
     const bool silent =
         reach && reach->lastResponse() && reach->isSilent() && !reach->unadvertisedAddress;
     const bool isUnknown = now.verdict() == Verdict::Unknown;
@@ -611,8 +613,9 @@ void MemberTracker::updateAbsence(const Inputs& inputs, const RowUpdate& update,
     }
 }
 
-/// Sets the time before which link failures are ignored. Swimscope nodes rejoin often, each time
-/// from a different address.
+/// Sets the time before which the member's link failures are ignored, based on when it last
+/// returned. For a Swimscope node, the start of its current verdict is used, because such nodes
+/// often rejoin from a different address.
 void MemberTracker::updateLinkValidity(RowUpdate& update) {
     const Reachability* reach = update.reach;
     NodeEvaluation& now = update.evaluation;

@@ -49,8 +49,8 @@ public:
         bool serfKnown = false;
         const RingMembership& rings;
         const AppStateMap& states;
-        /// Whether polling is periodic, and whether every node has been polled once. After the
-        /// first round, an unknown node counts as newly joined.
+        /// `isPolling` is true if polling is periodic. `hasCompletedRound` is true once every node
+        /// has been polled. After that, a previously unknown node counts as newly joined.
         bool isPolling = false;
         bool hasCompletedRound = false;
         /// Name of the local node, or empty if not joined.
@@ -61,7 +61,8 @@ public:
     };
 
     MemberTracker() = default;
-    /// Wraps statuses that were evaluated elsewhere, one per matrix row. All rows count as notable.
+    /// Creates a tracker from statuses that were evaluated elsewhere, one per matrix row. notable()
+    /// then returns all rows.
     explicit MemberTracker(MemberStatuses evaluated);
 
     /// Updates the members and returns one status per matrix row, in row order.
@@ -90,7 +91,8 @@ public:
     void restore(MemberStatus status);
 
 private:
-    /// The inputs, other than the member views, on which the verdicts of stable members depend.
+    /// The inputs other than the member views that affect the verdict of a stable member (see
+    /// isStable()).
     struct Mode {
         std::string self;
         bool isPolling = false;
@@ -108,7 +110,8 @@ private:
         bool removed = false;
         /// When the observers began to disagree about the member.
         std::optional<base::Instant> contradictedSince;
-        /// Whether Serf has listed the member as failed, and since when no agent lists it.
+        /// `failedForSerf` is true if Serf has listed the member as failed. `serfReapedSince` is
+        /// the time since which no agent has listed the member.
         bool failedForSerf = false;
         std::optional<base::Instant> serfReapedSince;
         /// True if some observers reported the member dead or left, rather than just not listing
@@ -117,8 +120,8 @@ private:
         bool acknowledged = false;
         /// Result of isStable() at the last evaluation.
         bool stable = false;
-        /// Since when the verdict has been known without a gap. Later changes have an exact start
-        /// time.
+        /// Start of the uninterrupted period in which the verdict has been known. A verdict change
+        /// within this period has an exact start time.
         std::optional<base::Instant> observedSince;
 
         bool operator==(const TrackingState&) const = default;
@@ -190,7 +193,8 @@ private:
     std::vector<base::Ref<TrackingState>> m_tracking;
     /// Restored members that do not have a matrix row yet.
     std::vector<MemberStatus> m_restored;
-    /// Recently created values, which members with equal state share.
+    /// Caches of recently created evaluations and tracking states. Members with equal state share
+    /// one object.
     std::array<base::Ref<NodeEvaluation>, 64> m_evaluationCache;
     base::Ref<TrackingState> m_lastTracking;
     /// The rows that were not stable at the last evaluation, and ViewMatrix::revision() at that

@@ -7,7 +7,8 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// While a partition is being detected, one in this many cross-group entries may still be alive.
+/// Two groups count as partitioned even if one in this many entries for the other group is still
+/// alive, because nodes detect the partition at different times.
 constexpr std::size_t kStillAliveOneIn = 10;
 
 bool isAlive(std::optional<poller::ReportedState> reported) {
@@ -132,8 +133,8 @@ void Partitions::rebuildGroups() {
     }
 }
 
-/// Merges groups that are not really separated, because only one side or only part of a side has
-/// lost the other.
+/// Merges groups that are not really partitioned. This is the case if only one group, or only part
+/// of a group, has stopped reporting the other group alive.
 void Partitions::mergeUnseparated() {
     for (bool again = true; again;) {
         again = false;
@@ -161,8 +162,8 @@ bool Partitions::areSeparateClusters() const {
             answers[*row] = true;
         }
     }
-    // A responding node that Serf lists as failed shows that the groups were one cluster. Nodes
-    // that are really dead prove nothing.
+    // If Serf lists a responding node as failed, the groups were once one cluster. A failed node
+    // that does not respond may really be dead, so it is no evidence.
     bool hasSerfStatus = false;
     for (const std::size_t member : m_snapshot.notable()) {
         const std::string_view serfStatus = m_snapshot.status(member).serfStatus();
@@ -197,9 +198,9 @@ std::size_t Partitions::countAlive(const Group& a, const Group& b) const {
     return alive;
 }
 
-/// Returns true if two groups are partitioned. One side may detect the partition before the other.
-/// That counts only for groups of several nodes, because a single node that loses many peers may
-/// itself be faulty.
+/// Returns true if two groups are partitioned. One group may detect the partition before the other.
+/// Such one-sided detection is accepted only if both groups have several nodes, because a single
+/// node that loses many peers may itself be faulty.
 bool Partitions::areSeparated(const Group& a, const Group& b) const {
     const std::size_t pairs = a.size() * b.size();
     const auto [fewer, more] = std::minmax({countAlive(a, b), countAlive(b, a)});

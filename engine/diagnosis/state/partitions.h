@@ -6,11 +6,12 @@
 
 namespace swimscope::diagnosis {
 
-/// Divides the responding observers into groups that report each other alive but not the other
-/// groups, largest first. A cluster without a partition has one group.
-///
-/// Gossip that is still spreading does not create a group. A suspected or newly joined node still
-/// reports its peers alive. In a partition, neither side does, and that requires failed probes.
+/// Divides the responding observers into groups, largest first. The nodes of a group report each
+/// other alive, but do not report the nodes of other groups alive. A cluster without a partition
+/// has one group.
+/// Gossip that is still spreading does not create a group, because a suspected or newly joined node
+/// still reports its peers alive. In a partition, neither side reports the other alive, which
+/// happens only after probes have failed.
 class Partitions {
 public:
     explicit Partitions(const ClusterSnapshot& snapshot);
@@ -18,8 +19,9 @@ public:
     /// Returns the groups as sorted lists of responder indexes.
     const std::vector<std::vector<std::size_t>>& groups() const { return m_groups; }
     bool isPartitioned() const { return m_groups.size() > 1; }
-    /// Returns true if the groups were never one cluster. No group lists a node of another, and
-    /// Serf, which keeps failed nodes for days, has no record of one.
+    /// Returns true if the groups were never one cluster. This requires that no group lists a node
+    /// of another group, either in its member lists or in its Serf state. Serf keeps failed nodes
+    /// for days.
     bool areSeparateClusters() const;
     /// Returns the index of the group that contains `responder`.
     std::size_t groupOf(std::size_t responder) const { return m_groupOf[responder]; }

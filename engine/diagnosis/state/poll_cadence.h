@@ -15,8 +15,8 @@ public:
     static constexpr base::Duration kOneShotWindow = std::chrono::seconds(60);
 
     void handleProgress(const poller::PollProgress& progress) {
-        // A round that ends an idle backoff has not refreshed the older data yet, so keep the
-        // longer interval until it is done.
+        // When an idle backoff ends, the stored responses are still as old as the longer interval
+        // allowed. Keep that interval until the current round has refreshed them.
         const bool repeats = progress.done || progress.interval == base::Duration{};
         m_interval = repeats ? progress.interval : std::max(m_interval, progress.interval);
         m_currentRoundTime = progress.done ? base::Duration{} : progress.elapsed;

@@ -26,7 +26,8 @@ constexpr std::uint32_t kMaxDialTimeouts = 3;
 /// A node whose member list was fetched within this time counts as responding, even if its pings
 /// are lost.
 constexpr base::Duration kFetchValidity = std::chrono::seconds(30);
-/// Time to poll all nodes once. An absence may outlast an outage of this host by this much.
+/// Time to poll all nodes once. A node's absence is still attributed to an outage of this host if
+/// it ends at most this long after the outage.
 constexpr base::Duration kOneRound = std::chrono::seconds(10);
 /// Minimum number of pings for a meaningful loss rate.
 constexpr std::uint32_t kMinPingsForLoss = 32;
@@ -36,8 +37,8 @@ constexpr std::uint32_t kAbsenceRunLength = 8;
 /// which is slow in a large cluster.
 constexpr base::Duration kPingStatsTtl = std::chrono::minutes(10);
 
-/// If several nodes were pinged and none responded for longer than this, it is an outage of this
-/// host.
+/// If several nodes are pinged and none responds for longer than this time, the cause is assumed to
+/// be an outage of this host.
 constexpr base::Duration kMinOutage = std::chrono::seconds(2);
 constexpr std::size_t kMaxMissed = 64;
 constexpr std::size_t kMaxOutages = 32;
@@ -167,7 +168,8 @@ bool ReachabilityTracker::isOnThisHost(const Reachability& reach) const {
 }
 
 bool ReachabilityTracker::isInClusterNetwork(const base::IpAddress& ip) const {
-    // The netmask of the cluster is unknown. A prefix that is too long only withholds a conclusion.
+    // The netmask of the cluster is unknown, so assume a small network. If the real network is
+    // larger, the only effect is that some of its addresses are not recognized.
     const std::uint8_t bits = !ip.isV4() ? 64 : ip.isLoopback() ? 8 : 24;
     const base::Cidr network{ip, bits};
     return std::any_of(m_members.begin(), m_members.end(), [&network](const Entry& entry) {
@@ -280,7 +282,8 @@ void ReachabilityTracker::handleView(const poller::MemberView& view) {
                 kPingStatsTtl) {
             reach->resetPingStats();
         }
-        // If only pings were lost, the node counts as returned at the next ack instead.
+        // The node counts as returned now only if earlier fetches had failed. If only pings were
+        // lost, it counts as returned at the next ack.
         if (std::exchange(reach->failures, 0) > 0) {
             reach->returnedAt = view.receivedAt;
             // Pings lost while the node was down are no longer relevant.
@@ -320,9 +323,9 @@ void ReachabilityTracker::handleFetchFailure(base::Instant now,
     reach->failedSince = reach->failedSince.value_or(now);
     reach->lastFailureAt = now;
     ++reach->failures;
-    // Keep the earlier reason on a timeout. A local firewall drops TCP silently, so its error for a
-    // ping is more precise. A single timeout also does not prove that a host which just accepted
-    // connections is gone.
+    // A timeout does not replace the earlier failure reason in two cases. First, a local firewall
+    // drops TCP silently, so the error that it caused for a ping is more precise. Second, a single
+    // timeout does not prove that a host is gone if it has just accepted connections.
     const bool timedOut = failure.error == poller::FetchError::TimedOut;
     reach->timeouts = timedOut ? reach->timeouts + 1 : 0;
     const bool keepReason = reach->failures > 1 && timedOut &&
@@ -333,8 +336,8 @@ void ReachabilityTracker::handleFetchFailure(base::Instant now,
         reach->failureKind = failure.error;
         reach->failureReason = failure.reason;
     }
-    // Many hosts share addresses such as 172.17.0.1 (Docker's bridge). The connection then never
-    // left this host, and the refusal is no evidence about the node.
+    // Many hosts have the same local addresses, such as 172.17.0.1 (Docker's bridge). A connection
+    // to such an address never leaves this host, so a refusal is no evidence about the node.
     reach->refusedByThisHost = failure.error == poller::FetchError::Refused &&
                                !failure.name.empty() && isOnThisHost(*reach) &&
                                !isInClusterNetwork(failure.address.ip);
@@ -388,7 +391,8 @@ void ReachabilityTracker::handlePing(base::Instant now, const poller::PingComple
         reach->lostSince = reach->lostSince.value_or(now);
         reach->lastLossAt = now;
         ++reach->consecutiveLosses;
-        // A ping that was in flight during the fetch may have been lost before it.
+        // Do not count a ping that was already in flight during the fetch, because it may have been
+        // lost before the fetch succeeded.
         const bool after = reach->tcpOnlySince && now > *reach->tcpOnlySince + kPingTimeout;
         reach->lossesSinceTcpOnly += after ? 1 : 0;
     }

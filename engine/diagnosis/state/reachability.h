@@ -44,21 +44,24 @@ struct Reachability {
     /// Number of consecutive connection attempts that timed out.
     std::uint32_t timeouts = 0;
     poller::FetchError failureKind = poller::FetchError::Other;
-    /// True if the last connection was refused by this host, which has the node's address but is
-    /// not known to be the node's host. `failureKind` is then Other.
+    /// True if this host itself refused the last connection. This happens if the node's address is
+    /// also an address of this host, although the node is not known to run here. `failureKind` is
+    /// then Other.
     bool refusedByThisHost = false;
     base::LocalizedText failureReason;
     /// Time of the last ack to a UDP ping.
     std::optional<base::Instant> udpAckAt;
-    /// Number of fetches that failed again after the node had acked a UDP ping.
+    /// Number of further failed fetches after the node acked a UDP ping while its fetches were
+    /// already failing.
     std::uint32_t failuresAfterUdpAck = 0;
-    /// Number of fetches that failed again after the node had acked a TCP ping.
+    /// Number of further failed fetches after the node acked a TCP ping while its fetches were
+    /// already failing.
     std::uint32_t failuresAfterTcpAck = 0;
     std::optional<base::Instant> lostSince;
     base::Instant lastLossAt{};
     std::uint32_t consecutiveLosses = 0;
-    /// When a fetch succeeded although UDP pings were being lost, and the number of pings sent and
-    /// lost since then.
+    /// `tcpOnlySince` is the time at which a fetch succeeded although UDP pings were being lost.
+    /// `lossesSinceTcpOnly` counts the lost pings that were sent after that time.
     std::optional<base::Instant> tcpOnlySince;
     std::uint32_t lossesSinceTcpOnly = 0;
     /// When the node last responded after being silent.

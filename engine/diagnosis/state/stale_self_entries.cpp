@@ -8,8 +8,9 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Returns true if the cluster lists the node. If only an application's list has it, its address is
-/// unknown and its peers are matched instead.
+/// Returns true if the cluster lists the node. If the node appears only in an application's list,
+/// such as Serf's, its address is unknown. In that case, the function checks whether the cluster
+/// contains one of the node's former peers.
 bool isListed(const UnconfirmedLeave& node, const ViewMatrix& matrix) {
     const auto row = matrix.findMember(node.node.name);
     const poller::ViewRow* reported = row ? matrix.newest(*row) : nullptr;

@@ -24,9 +24,9 @@ constexpr base::Duration kRefuteTimeout = 15s;
 constexpr base::Duration kGossipDelay = 4s;
 /// Suspicions older than this do not count against the suspecter.
 constexpr base::Duration kSuspecterWindow = 10min;
-/// Minimum numbers of false suspicions and of targets that rule out chance. In simulations, a
-/// faulty node is involved in at least 60% of the suspicions, and a node that only bridges a
-/// partition in fewer.
+/// Minimum number of false suspicions, and of suspected nodes, that is needed to rule out chance.
+/// In simulations, a faulty node is involved in at least 60% of the suspicions. A node that only
+/// bridges a partition is involved in fewer.
 constexpr std::size_t kMinMutualSuspicions = 8;
 constexpr std::size_t kMinMutualTargets = 3;
 constexpr base::Duration kMutualWindow = 2min;
@@ -178,8 +178,9 @@ void SuspicionTracker::handleGossip(base::Instant now, const poller::GossipRecei
     reopen(gossip.node, *entry, gossip.incarnation);
     entry->dead = entry->dead || dead;
     entry->lastGossipAt = now;
-    // If a member list showed the suspicion before gossip could have delivered it, that observer is
-    // the origin. Nodes that merge its list raise the suspicion in their own name.
+    // If an observer's member list showed the suspicion before gossip could have delivered it, keep
+    // that observer as the origin. The gossip may name a different node, because a node that merges
+    // the observer's list raises the suspicion in its own name.
     const bool sooner = entry->first && now > entry->first->at + kGossipDelay;
     if (!entry->onsetUnknown &&
         (!entry->first ||
@@ -232,7 +233,8 @@ void SuspicionTracker::handleView(const ViewMatrix& matrix, const poller::Member
         const auto member = matrix.findMember(target);
         if (member) {
             entry.listed = true;
-            // Only an alive entry can create a majority for alive.
+            // Check only if this view reports the target alive. No other entry can make alive the
+            // majority state.
             const poller::ViewRow* reported = entry.open ? view.find(target) : nullptr;
             if (reported && reported->state == poller::ReportedState::Alive &&
                 reported->incarnation > entry.incarnation) {
@@ -428,7 +430,8 @@ void SuspicionTracker::updateMutualSuspicions(const ClusterSnapshot& snapshot) {
             targets.push_back(known->first);
         }
     }
-    // Hysteresis: once detected, mutual suspicion persists until one node clearly dominates.
+    // Hysteresis: once detected, mutual suspicion persists until one node is involved in a clear
+    // majority of the suspicions.
     const bool mutual =
         m_mutual.empty()
             ? suspicionCount >= kMinMutualSuspicions && 9 * maxInvolved <= 5 * suspicionCount
@@ -474,7 +477,8 @@ std::vector<FalseSuspecter> SuspicionTracker::findFalseSuspecters(
             continue;
         }
         const auto first = firstSuspicion(target);
-        // The node has returned, and not every peer knows yet.
+        // The suspicion was correct, because the node was down. It has since returned, but some
+        // peers have not received that update yet.
         if (first && wasDown(snapshot.status(member), first->at)) {
             continue;
         }

@@ -73,8 +73,9 @@ public:
     /// Returns the live nodes that were recently suspected, if no single node is involved in most
     /// of those suspicions. Empty if one node is, or if there are too few suspicions.
     const std::vector<std::string>& mutuallySuspected() const { return m_mutual; }
-    /// Returns the node that started the current suspicion of `member`: the first one observed, or
-    /// else the only one that reports it. Empty if unknown.
+    /// Returns the node that started the current suspicion of `member`. This is the first suspecter
+    /// that was observed. If none was observed and only one observer reports the suspicion, that
+    /// observer is returned. Otherwise the result is empty.
     std::string firstSuspecter(const ClusterSnapshot& snapshot, std::size_t member) const;
 
 private:

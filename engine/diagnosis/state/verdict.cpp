@@ -29,8 +29,8 @@ NodeVerdict verdictFromPeers(const StateVotes& votes) {
     }
     const Tally tally = dropLoneOutlier(counted);
     const bool isDown = tally.liveCount() == 0;
-    // An observer that saw the leave has better information than one that only misses the member or
-    // has not received the leave yet.
+    // A report of "left" takes precedence. An observer that received the leave has better
+    // information than one that omits the member or has not received the leave yet.
     const bool leftGracefully = tally.left > 0 && (isDown || 2 * tally.left > tally.all());
     if (votes.hasLeft || leftGracefully || (isDown && votes.serfLeft > votes.serfFailed)) {
         return {Verdict::Left, false, false};

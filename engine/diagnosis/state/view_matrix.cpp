@@ -474,8 +474,9 @@ const ViewMatrix::Summary& ViewMatrix::computeSummary(Id id) const {
                  !lastLive->identity->address().isSameAddress(row->identity->address()));
             lastLive = row;
         }
-        // With more than two incarnations, entries are compared only with the newest so far. The
-        // flag merely triggers a closer check, and equal identities are usually the same object.
+        // Each entry is compared only with the newest entry so far, so a difference at an older
+        // incarnation can be missed. The flag only triggers a more detailed check. Pointers are
+        // compared first, because equal identities are usually the same object.
         if (first && first->incarnation == row->incarnation && first->identity != row->identity &&
             !sameMetadata(first->identity->meta(), row->identity->meta())) {
             summary.metadataDiffers = true;

@@ -26,7 +26,7 @@ struct ViewCell {
     bool changed = false;
     /// True if the metadata differs from what most observers report at the same incarnation.
     bool hasMinorityMeta = false;
-    /// When the observer was first seen to report this entry without a later change.
+    /// The time since which the observer has reported this entry unchanged.
     base::Instant since{};
     /// True if the observer's first member list already had this entry, so it may be older than
     /// `since`.
@@ -220,8 +220,8 @@ private:
         bool responding = false;
         /// True if some entries of `view` differ from the previous view.
         bool changed = false;
-        /// The Id of each view row, and the slot of each Id. Ids beyond the end are not listed.
-        /// Shared between copies.
+        /// `ids` maps each row of the view to its member Id. `slots` is indexed by Id, and an Id
+        /// beyond its end is not listed in the view. Copies of the matrix share both vectors.
         std::shared_ptr<const std::vector<Id>> ids;
         std::shared_ptr<const std::vector<Slot>> slots;
         /// A span over `slots` that saves one indirection.

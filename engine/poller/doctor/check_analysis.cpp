@@ -236,8 +236,9 @@ std::size_t namedPingCount(const EndpointCheckResult& result, const std::string&
         }));
 }
 
-/// Detects swapped addresses. If node `name` responds at another node's listed address, returns a
-/// ping for that other node at the listed address of `name`.
+/// Tests for swapped addresses. `name` is the node that responded at the checked address. If the
+/// member list shows a different node at that address, returns a request that pings this other node
+/// at the listed address of `name`.
 std::optional<CheckRequest> swappedAddressCheck(const EndpointCheckResult& result,
                                                 const std::string& name) {
     const auto home = std::find_if(result.members.begin(), result.members.end(),
@@ -253,8 +254,9 @@ std::optional<CheckRequest> swappedAddressCheck(const EndpointCheckResult& resul
     return request;
 }
 
-/// Returns a ping for the next candidate name: the expected node, then the nodes listed at the
-/// address or, in a small cluster, all nodes.
+/// Returns a ping for the next name that the endpoint might have. The expected name is tried first.
+/// After that, all node names are tried in a small cluster. In a larger cluster, only the names
+/// listed at the checked address are tried.
 std::optional<CheckRequest> nextNameGuess(const EndpointCheckResult& result) {
     if (!result.expectedName.empty() && namedPingCount(result, result.expectedName) == 0) {
         return makeNamedPing(result.expectedName);

@@ -87,8 +87,8 @@ private:
 
     PollerContext& m_context;
     EndpointCheckResult m_result;
-    /// Version bytes of the local node, followed by copies of the security settings without the
-    /// label and with a different primary key.
+    /// `m_versions` holds the version bytes of the local node. `m_unlabeled` is a copy of the
+    /// security settings without the label. `m_otherKey` is a copy with a different primary key.
     const base::Bytes m_versions;
     wire::Security m_unlabeled;
     wire::Security m_otherKey;

@@ -25,8 +25,8 @@ NamedPingCounts EndpointCheckResult::countNamedPings(const std::string& name) co
 
 namespace {
 
-/// Returns true if a ping was rejected for every live name in the member list, although one of the
-/// names should have matched.
+/// Returns true if the endpoint rejected a named ping for every live node in its member list. This
+/// is unexpected, because one of those names should be its own.
 bool allNamesRejected(const EndpointCheckResult& result) {
     return result.liveCount > 1 && result.liveCount == result.members.size() &&
            std::all_of(result.members.begin(), result.members.end(),

@@ -45,13 +45,14 @@ enum class CheckReply : std::uint8_t {
     NotConnected,
     Unresponsive,
     Closed,  ///< Closed without sending any data.
-    /// The peer waited for the rest of a partial label and closed after receiving an unknown label.
-    /// This indicates a node with a label configured.
+    /// The peer kept the connection open after the first byte of a label header, and closed it only
+    /// after the rest of the header arrived. This indicates a node that has a label configured.
     LabelRead,
     MemberList,
     Ack,
     Err,  ///< A readable memberlist error message.
-    /// An error message encrypted with a configured key other than the one used for the request.
+    /// A memberlist error message that is encrypted with one of the configured keys, but not with
+    /// the key that the request used.
     KeyRefused,
     Encrypted,  ///< The response is encrypted, but no key is configured.
     WrongKey,   ///< The response cannot be decrypted with any configured key.

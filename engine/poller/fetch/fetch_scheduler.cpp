@@ -152,7 +152,8 @@ void FetchScheduler::startAll(base::Instant now) {
         m_deferred.erase(m_deferred.begin());
     }
     m_nextSlot.reset();
-    // Nodes presumed down use at most half of the slots, which leaves capacity for the next round.
+    // Fetches from nodes that are presumed down start only while fewer than half of the slots are
+    // in use. This leaves capacity for the next round.
     while (!m_ready.empty() ||
            (!m_presumedDown.empty() && 2 * m_throttle.active() < m_context.options.concurrent)) {
         const auto slot = m_throttle.nextSlotTime(now);

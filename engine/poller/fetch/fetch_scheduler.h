@@ -49,7 +49,8 @@ public:
     void add(Request request);
     /// Cancels all fetches that do not belong to a FetchMembers command.
     void cancelRound();
-    /// Returns true while a fetch from a node presumed down is queued or unsettled.
+    /// Returns true while a fetch from a node that is presumed down is still queued or has no
+    /// result yet.
     bool hasDownNodeFetches() const;
 
     /// Returns the name of the node that last responded at `address`, or an empty string.

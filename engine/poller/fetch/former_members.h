@@ -8,9 +8,9 @@
 
 namespace swimscope::poller {
 
-/// Nodes that no longer appear in any member list. memberlist reaps dead nodes within a minute, so
-/// a host that recovers or was only partitioned is found only by polling its last address. Keeps
-/// the newest kMaxFormer nodes for kFormerRetention.
+/// Tracks nodes that no longer appear in any member list. memberlist reaps dead nodes within a
+/// minute. After that, polling a node's last address is the only way to notice that it has
+/// recovered or was only partitioned. Keeps the newest kMaxFormer nodes for kFormerRetention.
 class FormerMembers {
 public:
     struct Record {

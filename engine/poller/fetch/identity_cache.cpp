@@ -11,7 +11,8 @@ namespace {
 constexpr std::size_t kSlots = std::size_t{1} << 16;
 /// Number of adjacent slots in which an identity may be stored.
 constexpr std::size_t kWays = 8;
-/// Slots scanned per insertion. At most kSlots / kSlotsPerEviction unused identities accumulate.
+/// Number of slots that each insertion scans for unused identities. At most kSlots /
+/// kSlotsPerEviction unused identities can accumulate.
 constexpr std::size_t kSlotsPerEviction = 16;
 
 /// FNV-1a hash, which gives the same result on all platforms.

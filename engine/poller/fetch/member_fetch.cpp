@@ -15,8 +15,8 @@ using namespace std::chrono_literals;
 
 /// Timeouts for an unresponsive node, measured from its last activity.
 struct Timeouts {
-    /// Delay before the UDP pings, their maximum number, and delay before a TCP ping if the node
-    /// accepts connections.
+    /// UDP pings start after `udpPingAfter`, and at most `pings` are sent. If the node accepts
+    /// connections, a TCP ping is sent after `tcpPingAfter`.
     base::Duration udpPingAfter;
     unsigned pings;
     base::Duration tcpPingAfter;
@@ -30,17 +30,19 @@ constexpr Timeouts kDefaultTimeouts{1s, 2, 1s, 3s, base::Duration::max()};
 constexpr Timeouts kShortTimeouts{500ms, 1, 500ms, 1s, 4s};
 /// A fetch without activity for this long releases its concurrency slot.
 constexpr base::Duration kIdle = 500ms;
-/// Maximum time that a view is delayed while its observer is being identified.
+/// Maximum time that a fetched view is withheld while the node that supplied it is being
+/// identified.
 constexpr base::Duration kNameSearchWait = 1s;
 
 const Timeouts& timeoutsFor(const MemberFetch::Task& task) {
     return task.presumedDown ? kShortTimeouts : kDefaultTimeouts;
 }
 
-/// Returns the possible observers of `view`, most likely first: the previous responder, nodes
-/// listed at the address, then other alive nodes. Falls back to nodes that left; a node never
-/// reports itself as suspect. Skips names up to `after`, which earlier rounds tried without
-/// success.
+/// Returns the names of the nodes that may have supplied `view`, most likely first. The order is
+/// the previous responder, the nodes listed at the polled address, and then the other alive nodes.
+/// If there are no such nodes, returns the nodes that left. Suspect nodes are excluded, because a
+/// node never reports itself as suspect. Nodes at other addresses are skipped if their name is not
+/// greater than `after`, because earlier rounds tried those names without success.
 std::deque<std::string> candidateNames(const MemberView& view, const std::string& first,
                                        const std::string& after) {
     std::deque<std::string> atAddress;
@@ -68,8 +70,8 @@ std::deque<std::string> candidateNames(const MemberView& view, const std::string
     return atAddress;
 }
 
-/// Returns the live node that `view` lists at the polled address. Prefers the expected name, then
-/// the first by name.
+/// Returns the name of the live node that `view` lists at the polled address. If there are several,
+/// prefers `expectedName` and otherwise returns the first name in sort order.
 std::string nameAtAddress(const MemberView& view, const std::string& expectedName) {
     std::string name;
     for (const ViewRow& row : view.rows) {
@@ -266,8 +268,9 @@ void MemberFetch::handleFetchDone(base::Instant now) {
     startNameSearch(now);
 }
 
-/// Retries once with the other transport (dskit or standard) after the peer closed the connection
-/// without data. Does not retry again while the peer closes on both.
+/// If the peer closed the connection without sending data, retries once with the other transport
+/// (dskit or standard). The retry is skipped if an earlier fetch found that the peer closes the
+/// connection on both transports.
 bool MemberFetch::tryOtherTransport(base::Instant now, const PushPullRequest& request) {
     const bool closed = request.accepted() && request.errorKind() == FetchError::Closed;
     if (!m_firstFailure && (!closed || m_task.responder.closesOnBothTransports)) {
@@ -412,8 +415,8 @@ void MemberFetch::reportFailure(FailureInfo failure) {
 
 void MemberFetch::fail(base::Instant now, FailureInfo failure, bool accepted) {
     m_step = Step::Done;
-    // After any other failure, a different program may come up at this address, so try both
-    // transports again.
+    // A failure other than a closed connection may mean that a different program will start at this
+    // address. In that case, allow the next fetch to try both transports again.
     bool& closesOnBothTransports = m_task.responder.closesOnBothTransports;
     closesOnBothTransports = closesOnBothTransports && failure.kind == FetchError::Closed;
     // Skip the presence check on a key mismatch, because the node could not decrypt the pings

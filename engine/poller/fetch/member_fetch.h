@@ -14,11 +14,10 @@
 
 namespace swimscope::poller {
 
-/// Fetches one node's member list. An address does not identify a node, so the fetch is surrounded
-/// by named pings. If no list arrives, a PresenceCheck tests whether the node is running. A failure
-/// is reported after three seconds without data, but a response within the stream timeout is still
-/// accepted.
-///
+/// Fetches one node's member list. An address does not identify a node, so pings that carry a node
+/// name are sent before and after the fetch. If no list arrives, a PresenceCheck tests whether the
+/// node is running. A failure is reported after three seconds without data, but a response within
+/// the stream timeout is still accepted.
 /// The owner calls takeUpdates() after every input. The destructor closes all connections. Kept as
 /// one class because the fetch and the presence check each depend on the other's results.
 class MemberFetch {
@@ -27,7 +26,7 @@ public:
         base::Endpoint address;
         /// Name of the node that the member views list at the address. Empty if none.
         std::string expectedName;
-        /// The node to ping by name.
+        /// Records which node responded at this address earlier. That node is pinged by name.
         ResponderHistory responder;
         /// True if the node is dead or reaped in all views. Selects shorter timeouts.
         bool presumedDown = false;
@@ -54,7 +53,8 @@ public:
     bool handleSendError(const base::Endpoint& to, const io::NetworkError& error);
     void expire(base::Instant now);
     base::Instant deadline() const;
-    /// Reports a pending failure again, for a new poll round that waits for the same response.
+    /// Allows the failure of a stalled fetch to be reported again. Called when a new poll round
+    /// starts to wait for this fetch.
     void rearmFailureReport(base::Instant now);
 
     /// Returns the number of bytes buffered for an incomplete response.
@@ -104,7 +104,7 @@ private:
     Step m_step = Step::VerifyingName;
     /// Start time of the pending request.
     base::Instant m_requestedAt;
-    /// The name that was acked before the fetch.
+    /// Name of the node that acked a ping before the fetch.
     std::string m_nameBefore;
     std::unique_ptr<StreamPing> m_ping;
     std::unique_ptr<PushPullRequest> m_request;

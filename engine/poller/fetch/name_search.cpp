@@ -27,8 +27,8 @@ void NameSearch::expire(base::Instant now) {
     }
     m_ping->expire(now);
     if (m_ping->isDone()) {
-        // A node with a different name closes the connection. A timeout may be packet loss, so
-        // retry once.
+        // A node with a different name would have closed the connection. A timeout may be caused by
+        // packet loss instead, so retry once.
         const auto& refusal = m_ping->connectError();
         const bool silent =
             m_ping->timedOut() || (refusal && toFetchError(refusal->kind) == FetchError::TimedOut);
@@ -50,7 +50,8 @@ void NameSearch::expire(base::Instant now) {
 void NameSearch::handlePingResult(base::Instant now, bool acked) {
     std::string& before = m_params.before;
     if (!m_after.empty()) {
-        // This is the result of the confirming ping.
+        // A name was already acked, so this result belongs to the second ping, which confirms that
+        // name.
         if (before.empty()) {
             before = m_after;
         }

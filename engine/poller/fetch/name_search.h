@@ -17,10 +17,10 @@ public:
         base::Endpoint address;
         /// Candidate names, most likely first.
         std::deque<std::string> names;
-        /// The name that was acked before the fetch. Empty if none.
+        /// Name of the node that acked a ping before the fetch. Empty if there was none.
         std::string before;
-        /// True if `before` is from an earlier round. It then counts only if the same name is acked
-        /// now.
+        /// True if `before` comes from an earlier poll round. Such a name is discarded unless the
+        /// node acks a ping for it again.
         bool beforeIsStale = false;
         /// Skips the confirming ping if the acked name equals `before`.
         bool singleAckSuffices = false;
@@ -34,8 +34,9 @@ public:
     base::Instant deadline() const { return m_ping->deadline(); }
     bool isDone() const { return !m_ping; }
 
-    /// Return the names acked just before and just after the fetch, or an empty string. If no name
-    /// was known before the fetch, both pings followed it.
+    /// before() and after() return the name of the node that acked a ping just before and just
+    /// after the fetch, or an empty string. If no name was known in advance, both pings were sent
+    /// after the fetch.
     const std::string& before() const { return m_params.before; }
     const std::string& after() const { return m_after; }
     /// Returns true if the peer does not support named pings and can only be identified from its

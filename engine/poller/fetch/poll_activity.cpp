@@ -151,8 +151,8 @@ void PollActivity::startRound(base::Instant now) {
         }
     }
     if (knownMembers.liveCount() == 0) {
-        // No node responded in the last round, so no view has reported these former members as
-        // down.
+        // No node responded in the last round. Poll the former members that were last seen live,
+        // because no view has reported them as down.
         for (const auto& [name, former] : m_former.all()) {
             if (former.wasLive) {
                 poll.round->addKnown({former.address, name});
@@ -368,8 +368,9 @@ void PollActivity::endRoundIfComplete(base::Instant now) {
     context().emitEvent(done);
     poll.hadResponse = poll.hadResponse || round->hasAnyResponse();
     if (!once) {
-        // If the round overran the interval, the next one starts after 1 ms. Jitter keeps the
-        // poller from always missing periodic events with the same period.
+        // If the round took longer than the interval, the next round starts after 1 ms. The
+        // interval has random jitter, because a fixed interval could always miss an event that
+        // recurs with the same period.
         const base::Duration pause =
             poll.interval * static_cast<std::int64_t>(80 + context().random.below(41)) / 100;
         poll.nextRound = std::max(now + std::chrono::milliseconds(1), poll.lastWork + pause);

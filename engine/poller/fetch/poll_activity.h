@@ -52,19 +52,22 @@ private:
         PollerCommandId id = 0;
         PollCluster command;
         std::uint64_t rounds = 0;
-        /// The current round, or null between rounds. Pending seed lookups keep the round open.
+        /// The current round, or null between rounds. The round cannot end while DNS lookups of
+        /// seeds are pending.
         std::unique_ptr<PollRound> round;
         std::size_t lookups = 0;
         /// Number of hosts outside the seeds' subnets polled in this round.
         std::size_t outsideHostsPolled = 0;
-        /// True once the live nodes are done and the nodes presumed down have been queued.
+        /// True once the fetches from live nodes have finished and the nodes that are presumed down
+        /// have been queued.
         bool downNodesQueued = false;
         /// KnownMembers::version() after the last round.
         std::optional<std::uint64_t> membersVersion;
         std::size_t quietRounds = 0;
         /// Current interval between rounds, including backoff.
         base::Duration interval{};
-        /// Time of the round's last activity other than waiting for unresponsive nodes.
+        /// Time at which the round last did any work. Waiting for unresponsive nodes does not count
+        /// as work.
         base::Instant lastWork{};
         std::optional<base::Instant> nextRound;
         bool hadResponse = false;

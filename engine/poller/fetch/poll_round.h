@@ -67,8 +67,8 @@ public:
     PollProgress progress(base::Instant now) const;
     bool hasAnyResponse() const { return m_progress.answered > 0; }
     bool hasResponseFrom(const base::Endpoint& address) const;
-    /// Returns true if this round neither queued the address nor received a response from the node,
-    /// which happens when only the node's own view reports it as live.
+    /// Returns true if this round neither queued the address nor received a response from the node.
+    /// This happens when only the node's own view reports it as live.
     bool wasMissed(const std::string& name, const base::Endpoint& address) const;
     /// Returns a summary such as "3 of 3 members answered in 12 ms", followed by the failures.
     base::Phrase summary(base::Instant now) const;
@@ -81,8 +81,9 @@ private:
         std::vector<base::Endpoint> alternateAddresses;
     };
 
-    /// Queues the advertised address of a node that responded through a port forward or load
-    /// balancer, provided that some node is reachable at its advertised address.
+    /// Handles a node that responded through a port forward or load balancer by also queuing its
+    /// advertised address. The address is queued only after at least one node has responded at its
+    /// own advertised address.
     void queueAdvertisedAddress(const MemberView& view);
     void consider(const ViewRow& row, const MemberView& view, std::vector<FetchFailed>& unusable);
     bool isFull() const { return m_progress.known >= kMaxHosts; }

@@ -27,8 +27,8 @@ public:
     void acquire(base::Instant now);
     /// Releases a slot when a fetch has finished or become idle.
     void release() { m_active -= m_active > 0 ? 1 : 0; }
-    /// Record a response, or a failure of a node without a current view. The rate is reduced after
-    /// many consecutive failures.
+    /// recordSuccess() records a response. recordFailure() records a failed fetch from a node that
+    /// has no current view. The rate is reduced after many consecutive failures.
     void recordSuccess() { m_consecutiveFailures = 0; }
     void recordFailure() { ++m_consecutiveFailures; }
     /// Blocks further fetches from `host` for PollerOptions::minInterval.

@@ -15,8 +15,8 @@ namespace swimscope::poller {
 
 /// Collects piggybacked gossip by pinging the live members in turn. Each ack consumes one
 /// retransmission of every broadcast that it carries, so the rate is capped. Pings missed during a
-/// system suspend are not sent later. Unacked pings are retried out of order to distinguish packet
-/// loss from a blocked port quickly.
+/// system suspend are not sent later. A member that does not ack is pinged again ahead of its turn,
+/// which quickly distinguishes packet loss from a blocked port.
 class GossipSampler final : public Activity {
 public:
     using Activity::Activity;

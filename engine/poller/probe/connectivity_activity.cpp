@@ -181,7 +181,8 @@ std::optional<base::Instant> ConnectivityActivity::readyAt(base::Instant now) co
     };
     for (const LinkTask& task : m_tasks) {
         consider(task.helper());
-        // No task can be ready before the global limit. Return early, because this runs after every
+        // No task can become ready before the global rate limit allows it, so there is no need to
+        // check the other tasks. The early return matters because this function runs after every
         // event.
         if (first <= context().probeLimiter.globalReadyAt()) {
             return first;

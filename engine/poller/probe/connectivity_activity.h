@@ -16,14 +16,13 @@ namespace swimscope::poller {
 
 /// Measures connectivity by asking every live member to probe every other member. A round has three
 /// phases:
-///
-/// 1. Ping each member directly. This round-trip time is later subtracted from the indirect probe
-///    times.
+/// 1. Ping each member directly. The round-trip time is later subtracted from indirect probe times.
 /// 2. Request an indirect probe for each pair. A nack or timeout must occur twice to count.
-/// 3. For failed pairs, test each direction separately if PollerOptions::self is set. `to` is asked
-///    to ping this host, which reveals the sequence number that it waits for. `from` then gets a
-///    ping with that number and with `to` as the reply address. If `to` relays the ack, the
-///    direction works. A normal ping cannot show this, because it needs both directions.
+/// 3. For failed pairs, test each direction separately if PollerOptions::self is set.
+/// To test the direction from node `from` to node `to`, the poller asks `to` to ping this host.
+/// That ping reveals the sequence number that `to` is waiting for. The poller then pings `from`
+/// with that number and with `to` as the reply address. If `to` relays the resulting ack, the
+/// direction works. A normal ping cannot test one direction, because it needs both.
 class ConnectivityActivity final : public Activity {
 public:
     using Activity::Activity;
@@ -42,8 +41,8 @@ private:
     struct PendingProbe {
         LinkTask task;
         base::Instant sentAt{};
-        /// For one-way tests: the target name that identifies the helper's ping, and whether that
-        /// ping arrived.
+        /// Used only for one-way tests. `token` is the target name that identifies the helper's
+        /// ping to this host. `pingReceived` is true once that ping has arrived.
         std::string token;
         bool pingReceived = false;
     };

@@ -30,7 +30,7 @@ base::Instant IndirectProbeLimiter::readyAt(base::Instant now, const base::Endpo
 }
 
 void IndirectProbeLimiter::recordRequest(base::Instant now, const base::Endpoint& helper) {
-    // Clear the table instead of evicting the oldest entry. This many helpers means that the
+    // Clear the table instead of evicting the oldest entry. The table fills up only if the
     // membership has changed completely.
     if (m_helpers.size() >= kMaxHosts && !m_helpers.contains(helper)) {
         m_helpers.clear();

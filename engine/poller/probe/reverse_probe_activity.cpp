@@ -15,7 +15,7 @@ constexpr base::Duration kNackTimeout = std::chrono::seconds(5);
 /// Retry interval while no pingable member is known.
 constexpr base::Duration kEmptyRetryInterval = std::chrono::seconds(1);
 constexpr const char* kReverseProbeToken = "swimscope-pulse-";
-/// A warning is emitted if this many initial requests produce no ping.
+/// A warning is emitted if the first kMissesBeforeWarning requests all fail to produce a ping.
 constexpr std::size_t kMissesBeforeWarning = 3;
 
 }  // namespace
@@ -128,8 +128,9 @@ void ReverseProbeActivity::compareWithPrevious(base::Instant now, std::uint32_t 
         if (!result.restarted && counted && now > last.time) {
             const std::uint64_t all = result.seqNo - last.seqNo;
             const std::uint64_t requested = pending.requests - last.requests;
-            // Fewer pings than requests means that the node restarted and has already passed its
-            // old sequence number.
+            // Each request uses one sequence number. If the number grew by less than the request
+            // count, the node has restarted and has already passed its old number, so the probe
+            // count is unknown.
             if (all >= requested) {
                 result.probeCount =
                     ProbeCount{static_cast<double>(all - requested), now - last.time};

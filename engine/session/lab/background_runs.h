@@ -12,9 +12,9 @@
 
 namespace swimscope::session {
 
-/// Advances the auxiliary simulations of a lab in time slices: the comparison run, the run that
-/// tracks the dissemination of an update, and the run that records a trace. They fall behind the
-/// main run instead of blocking it.
+/// Advances the auxiliary simulations of a lab in time slices. One simulation repeats the main run
+/// with different options for comparison, one tracks the dissemination of an update, and one
+/// records a message trace. These simulations may fall behind the main run but never block it.
 class BackgroundRuns {
 public:
     /// Starts a comparison run with different options. On error the state is unchanged.

@@ -37,7 +37,8 @@ public:
     void clear();
     /// Replaces the log with earlier decisions, after a viewpoint change or a seek.
     void assign(std::vector<sim::Decision> decisions);
-    /// Explains the pending decisions and returns the most recent steps, oldest first.
+    /// Generates explanations for the decisions that have none yet. Returns the most recent
+    /// explained decisions, oldest first.
     std::shared_ptr<const std::vector<sim::LabDecision>> explain(const ContextLookup& findContext);
 
     std::shared_ptr<const std::vector<sim::LabDecision>> steps() const { return m_steps; }
@@ -48,7 +49,7 @@ private:
         bool explain(const ContextLookup& findContext);
 
         std::deque<sim::Decision> unexplained;
-        /// Explained steps with their increasing sequence numbers.
+        /// Explained decisions with their sequence numbers, in increasing order.
         std::deque<std::pair<std::uint64_t, sim::LabDecision>> steps;
     };
 

@@ -107,7 +107,8 @@ void ExternalNodeMonitor::fetchMemberLists() {
     }
 }
 
-/// Does nothing in a loopback lab, because programs on the same host can always reach each other.
+/// Measures connectivity between the external nodes. Does nothing in a loopback lab, because
+/// programs on the same host can always reach each other.
 void ExternalNodeMonitor::measureConnectivity() {
     std::set<std::string> present;
     for (const auto& [id, node] : m_pollStates) {
@@ -170,8 +171,9 @@ bool ExternalNodeMonitor::areOnSeparateHosts(const std::string& from, const std:
     return a != b && a != m_address && b != m_address;
 }
 
-/// Detects client isolation. A round starts with one pair per external node, so the first results
-/// are a fair sample.
+/// Detects client isolation, where the network blocks traffic between its hosts. A measurement
+/// round starts by probing one pair per external node, so its first results are already a
+/// representative sample.
 void ExternalNodeMonitor::evaluateLinks(sim::LabExternalNodes& snapshot) const {
     std::size_t pairs = 0;
     std::size_t unreachable = 0;

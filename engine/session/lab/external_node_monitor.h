@@ -63,8 +63,8 @@ private:
     std::map<sim::HostId, PollState> m_pollStates;
     /// For each pair of nodes, whether the first can reach the second.
     std::map<Pair, bool> m_links;
-    /// Nodes and start time of the last connectivity measurement, and the ID of the one in progress
-    /// (0 if none).
+    /// `m_measured` and `m_measuredAt` are the nodes and the start time of the last connectivity
+    /// measurement. The ID is that of the measurement in progress, or 0 if there is none.
     std::set<std::string> m_measured;
     base::Instant m_measuredAt{};
     poller::PollerCommandId m_measuring = 0;

@@ -34,8 +34,8 @@ const swim::Node* viewpointNode(const sim::LabWorld& world, sim::HostId viewpoin
     return known ? world.node(viewpoint) : nullptr;
 }
 
-/// Returns the host's own member entry, or else the entry of the first node that lists it. Searches
-/// at most 128 nodes.
+/// Returns the entry that the host's node has for itself. If there is none, returns the host's
+/// entry from the first node that lists it. Searches at most 128 nodes.
 std::optional<swim::Member> findMember(const sim::LabWorld& world, sim::HostId id) {
     constexpr std::size_t kMaxSearched = 128;
     const std::string& name = world.truth().host(id).name;
@@ -51,9 +51,10 @@ std::optional<swim::Member> findMember(const sim::LabWorld& world, sim::HostId i
     return row;
 }
 
-/// Infers the actual state of an external node from the lab nodes' verdict, the only information
-/// available. A reaped node was dead before. If some nodes suspect it and others mark it dead, the
-/// former have not received the update yet.
+/// Infers the actual state of an external node from the lab nodes' verdict, because no other
+/// information is available. A reaped node counts as dead. A node also counts as dead if some lab
+/// nodes mark it dead while others still suspect it, because the update has not reached all of them
+/// yet.
 HostStatus inferExternalState(const LabNode& node) {
     constexpr auto kDead = static_cast<std::size_t>(swim::State::Dead);
     switch (node.verdict.verdict) {
@@ -70,8 +71,8 @@ HostStatus inferExternalState(const LabNode& node) {
     return node.truth;
 }
 
-/// Fills in the all-nodes viewpoint: each node's combined verdict and its earliest-expiring
-/// suspicion.
+/// Fills in the data for the viewpoint that combines all nodes. Each node gets its combined verdict
+/// and the suspicion against it that expires first.
 void fillCombinedView(const sim::LabWorld& world, const std::vector<LabReportedState>& states,
                       std::vector<LabNode>& nodes) {
     for (LabNode& node : nodes) {
@@ -164,7 +165,8 @@ std::vector<swim::Member> viewpointMembers(const sim::LabWorld& world, const sim
         return node != nullptr ? node->members() : std::vector<swim::Member>();
     }
     VerdictCalculator verdicts = makeVerdictCalculator(world, notes);
-    // The latest mark of each host approximates when most nodes adopted its current state.
+    // Use the time of each host's latest timeline mark as an estimate of when most nodes learned
+    // its current state.
     std::vector<base::Instant> since(world.truth().size() + 1);
     for (const sim::Mark& mark : notes.marks()) {
         if (mark.host < since.size()) {

@@ -34,7 +34,8 @@ private:
     std::uint64_t m_stateChanges = 0;
     std::shared_ptr<const sim::LabLinks> m_links;
     std::shared_ptr<const LabOptions> m_options;
-    /// Numbers of the keys recorded by the run and of keys introduced by external nodes.
+    /// Display numbers of the gossip keys. Covers the keys that the run has recorded and the keys
+    /// that external nodes have introduced.
     sim::KeyNumbers m_keys;
 };
 

@@ -31,14 +31,15 @@ void fillReportedState(const swim::MemberTable& table, swim::Slot row, sim::LabN
 
 std::optional<sim::LabSuspicion> findSuspicion(const swim::MemberTable& table, swim::Slot row);
 
-/// Replaces `current` with `other` if `other` expires earlier.
+/// Replaces the suspicion in `labNode` with `other` if `labNode` is empty or `other` expires
+/// earlier.
 void keepEarlierSuspicion(std::optional<sim::LabSuspicion>& labNode,
                           const std::optional<sim::LabSuspicion>& other);
 
 /// Combines the member views of all running lab nodes into verdicts, using the same rule as the
-/// diagnosis (diagnosis::computeVerdict). All views are available, so a node's own responsiveness
-/// is not counted. A running node that all peers mark dead gets the verdict dead, while its actual
-/// state remains running.
+/// diagnosis (diagnosis::computeVerdict). Whether a node itself responds is ignored, because a lab
+/// can always read every view. A running node that all peers mark dead therefore gets the verdict
+/// dead, although its actual state is still running.
 class VerdictCalculator {
 public:
     /// The arguments must outlive this object. `running` is the number of nodes that contribute a

@@ -7,8 +7,9 @@
 
 namespace swimscope::session {
 
-/// Executes one command on a simulated or live lab. Each command gets exactly one result, from this
-/// handler, from the run when the operation finishes, or from the target node.
+/// Executes one command on a simulated or live lab. Each command gets exactly one result. The
+/// result comes from this handler, from the LabRun when the operation finishes, or from the target
+/// node.
 class LabCommandHandler {
 public:
     LabCommandHandler(LabEngine& engine, swim::CommandId id)

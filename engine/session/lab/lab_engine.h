@@ -16,9 +16,9 @@
 
 namespace swimscope::session {
 
-/// Runs a simulated or live lab on the engine thread. It advances the run in time slices so that
-/// commands are handled within a few milliseconds, reports the viewpoint node's events and builds
-/// frames.
+/// Runs a simulated or live lab on the engine thread. It reports the viewpoint node's events and
+/// builds frames. The run advances in time slices, so that commands are handled within a few
+/// milliseconds.
 class LabEngine final : private LabRunListener {
 public:
     using Sink = std::function<void(events::EventRecord)>;
@@ -43,7 +43,8 @@ private:
     friend class LabCommandHandler;
     /// State at the time of the last report, used to detect changes.
     struct LastReported {
-        /// Process generation of the viewpoint host.
+        /// Process generation of the viewpoint host. It increases each time the host's node is
+        /// started.
         std::uint32_t generation = 0;
         /// Change counter of the reported states, and the number of hosts.
         std::uint64_t stateChanges = 0;

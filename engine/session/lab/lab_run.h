@@ -30,8 +30,9 @@ public:
     virtual void refresh() = 0;
 };
 
-/// Creates and advances the world of a lab. The world is either a simulation, which can be paused,
-/// sped up and rewound, or real nodes running in real time. Runs on the engine thread.
+/// Creates and advances the world of a lab, that is, its nodes and network. The world is either a
+/// simulation or a set of real nodes that run in real time. A simulation can be paused, sped up and
+/// rewound. Runs on the engine thread.
 class LabRun {
 public:
     virtual ~LabRun() = default;

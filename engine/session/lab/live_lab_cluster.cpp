@@ -187,8 +187,9 @@ void LiveCluster::onInternalResult(sim::HostId id, const swim::CommandResult& re
     });
 }
 
-/// Repeats the join of every node once all have joined the first one. Otherwise nodes that joined
-/// simultaneously might not learn of each other until the next push/pull.
+/// Counts a completed initial join. Once all nodes have joined the first node, each of them joins
+/// it a second time. Otherwise nodes that joined simultaneously might not learn of each other until
+/// the next push/pull.
 void LiveCluster::onInitialJoin() {
     if (m_joining == 0 || --m_joining > 0) {
         return;

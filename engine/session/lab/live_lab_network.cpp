@@ -11,9 +11,12 @@ namespace swimscope::session {
 
 namespace {
 
-/// Party values that are not host IDs: a lab node that opened the connection and applies the faults
-/// for both ends, any external node, and (combined with a host ID) any external node that shares
-/// that host's IP address.
+/// Special values for the remote end (party) of a connection. All other values are host IDs.
+/// kLabNodeParty is a lab node that opened the connection. That node applies the faults for both
+/// ends.
+/// kAnyExternalParty is an external node that could not be identified.
+/// kSharedAddressFlag is combined with a host ID. It stands for any external node that has the IP
+/// address of that host.
 constexpr net::StreamPeerId kLabNodeParty = UINT32_MAX;
 constexpr net::StreamPeerId kAnyExternalParty = UINT32_MAX - 1;
 constexpr net::StreamPeerId kSharedAddressFlag = 1u << 31;
@@ -130,7 +133,8 @@ net::PacketDecision LiveNetwork::routePacket(base::Instant now, sim::HostId from
     return result;
 }
 
-/// Unknown peers have no link settings, but the peer may be another socket of an external node that
+/// Routes a packet for a peer whose address is unknown. No link settings apply to such a peer. The
+/// packet may still be dropped, because the address may be a second socket of an external node that
 /// is cut off.
 net::PacketDecision LiveNetwork::routeUnknownPacket(sim::HostId self, const base::IpAddress& peerIp,
                                                     base::BytesView bytes) {
@@ -154,8 +158,9 @@ net::StreamPeerId LiveNetwork::identifyPeer(const base::Endpoint& peer, bool dia
     return identifyCaller(peer.ip);
 }
 
-/// Identifies a caller by IP address, because its source port is ephemeral. In a loopback lab, a
-/// program may listen on one loopback address and connect from another.
+/// Identifies the source of an inbound connection by its IP address alone, because the source port
+/// is ephemeral. In a loopback lab, a program may listen on one loopback address and connect from
+/// another.
 net::StreamPeerId LiveNetwork::identifyCaller(const base::IpAddress& ip) const {
     const std::vector<sim::HostId> hosts = externalHostsAt(ip);
     if (!hosts.empty()) {
@@ -186,9 +191,9 @@ std::vector<sim::HostId> LiveNetwork::resolveParty(net::StreamPeerId party) cons
                          : externalHostsAt(m_addresses.at(party & ~kSharedAddressFlag).ip);
 }
 
-/// If the party could be any of several external nodes, traffic passes only when it is allowed for
-/// all of them. This keeps a cut complete, and the unaffected nodes still get through on their
-/// advertised sockets.
+/// If `party` could be any of several external nodes, traffic passes only when it is allowed for
+/// all of them. This ensures that no traffic crosses a cut link. The nodes that are not cut off can
+/// still communicate through their advertised sockets.
 bool LiveNetwork::isReachable(sim::HostId self, net::StreamPeerId party) const {
     const std::vector<sim::HostId> hosts = resolveParty(party);
     return std::all_of(hosts.begin(), hosts.end(), [this, self](sim::HostId other) {

@@ -24,20 +24,20 @@ struct LiveMessage {
     sim::HostId from = sim::kNoHost;
     sim::HostId to = sim::kNoHost;
     base::Instant sent{};
-    /// Time at which the message stops being displayed. Loopback is too fast to see, so this is
-    /// later than the real arrival unless the link has a delay.
+    /// Time at which the message stops being displayed. Loopback delivery is too fast to see, so
+    /// this time is later than the real arrival unless the link has a delay.
     base::Instant arrival{};
     std::size_t size = 0;
     base::Bytes bytes;
 };
 
 /// Applies injected link faults, cuts and partitions to the real traffic of a live lab, using the
-/// simulator's network model. Each node's gate asks this class what to do with a packet. A packet
-/// between two lab nodes is evaluated once, at the sender. Traffic between external nodes does not
-/// pass through here.
+/// simulator's network model. Each node's net::TrafficGate asks this class what to do with a
+/// packet. A packet between two lab nodes is evaluated once, at the sender. Traffic between
+/// external nodes does not pass through this class.
 /// An external node may use more sockets than the one it advertises, so cutting it off also blocks
-/// unidentified traffic from its IP address. This host still accepts its TCP connections but passes
-/// no data, so the lab nodes appear to hang.
+/// unidentified traffic from its IP address. This host still accepts TCP connections from such a
+/// node but passes no data. To the external node, the lab nodes appear to hang.
 class LiveNetwork {
 public:
     struct Listener {
@@ -54,8 +54,8 @@ public:
     /// Assigns an address to a host, replacing its previous one.
     void attach(sim::HostId host, const base::Endpoint& address, bool external);
     /// Returns the host at `address`, or kNoHost if it is unknown. In a loopback lab, an external
-    /// node that sends from a different local IP address than it advertises is identified by its
-    /// port.
+    /// node may send from a different local IP address than it advertises. Such a node is
+    /// identified by its port.
     sim::HostId hostAt(const base::Endpoint& address) const;
     bool isExternal(sim::HostId host) const { return m_external.contains(host); }
 

@@ -85,8 +85,8 @@ void LiveRun::close() {
 void LiveRun::onNodeEvent(sim::HostId host, apps::AppNode::AnyEvent event) {
     const auto* swimEvent = std::get_if<swim::Event>(&event);
     if (swimEvent != nullptr && std::holds_alternative<swim::CommandResult>(*swimEvent)) {
-        // The cluster consumes the results of its internal commands, so this one belongs to a user
-        // command.
+        // The cluster does not forward the results of its internal commands, so this result belongs
+        // to a user command.
         return m_listener.report(*swimEvent);
     }
     // Skip raw user messages, because the application protocol reports them in decoded form.

@@ -130,7 +130,8 @@ void PlaybackCommandHandler::operator()(const TrackDissemination& follow) {
 }
 
 void PlaybackCommandHandler::operator()(const StartBroadcast& start) {
-    // Make the text unique within the run. Otherwise nodes would already know the second broadcast.
+    // Make the text unique within the run. Nodes would treat a second broadcast with the same text
+    // as a duplicate.
     const std::string text = "broadcast " + std::to_string(timeline().run().appliedCount() + 1);
     const base::Status status =
         m_run.applyAction(sim::Fault(sim::BroadcastText{start.host, base::toBytes(text)}));

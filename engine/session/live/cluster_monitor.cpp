@@ -107,8 +107,8 @@ base::Result<std::unique_ptr<net::Sockets>> ClusterMonitor::bindSockets() {
     return net::Sockets::bind(m_loop, m_settings.bind);
 }
 
-/// Returns the address at which members can ping the poller: the configured address, the bound
-/// address, or the source address of the route to the cluster.
+/// Returns the address at which members can ping the poller. In order of preference, this is the
+/// configured address, the bound address, or the source address of the route to the cluster.
 base::Endpoint ClusterMonitor::selectSelfAddress(base::Endpoint bound) const {
     if (bound.ip.isUnspecified() && !m_settings.advertise && m_settings.clusterIp) {
         if (const auto source = net::sourceAddressFor(*m_settings.clusterIp)) {
@@ -272,8 +272,8 @@ void ClusterMonitor::detachLocalNode() {
     m_poller->setGossipCapture(false);
     m_analyzer.removeLocalNode(m_localNodeAddress);
     setLocalNodeAddress({});
-    // Another node with the same name was removed along with the local node. The next poll restores
-    // it.
+    // Removing the local node from the analyzer also removes any other node with the same name.
+    // Poll again to restore that node.
     m_analyzer.evaluate();
     restartPolling();
 }
@@ -392,8 +392,9 @@ void ClusterMonitor::onEvent(base::Instant now, poller::PollerEvent event) {
 void ClusterMonitor::onEndpointChecked(const poller::EndpointChecked& checked) {
     m_lastDiagnosis = {checked.id, diagnosis::diagnoseEndpoint(*checked.result)};
     const diagnosis::EndpointDiagnosis& finding = *m_lastDiagnosis.finding;
-    // A standalone check only reports and does not switch keys. Each key is tried once, so that
-    // members with different keys cannot cause endless switching.
+    // A standalone endpoint check only reports its diagnosis and does not switch the primary key.
+    // Each key is tried at most once, so that members with different keys cannot cause endless
+    // switching.
     const bool canSwitchKey = m_settings.settings.autoStart
                                   ? checked.id >= kInternalIds && m_localNodeAddress.empty()
                                   : m_poller->counters().failed > 0;
@@ -432,7 +433,8 @@ void ClusterMonitor::onResult(const poller::PollerResult& result) {
         if (std::exchange(m_measuring, !result.final) == result.final) {
             reportConnectionState();
         }
-        // A single lost ack proves nothing, so measure the failed links of a user's request again.
+        // A single lost ack does not prove that a link is down. After a measurement that the user
+        // requested, measure the failed links again.
         if (result.final && result.id < kInternalIds && !m_failedLinkNodes.empty()) {
             schedule({}, [among = std::exchange(m_failedLinkNodes, {})](ClusterMonitor& self) {
                 self.submitInternal(poller::MeasureConnectivity{{}, among});
@@ -508,8 +510,9 @@ void ClusterMonitor::onNoResponse(const base::Endpoint& at) {
     }
 }
 
-/// Evaluates a finished round before its end is reported. Seeds given by host name are diagnosed
-/// only if no node responds, because only the poller knows their addresses.
+/// Handles poll progress. When a round finishes, it is evaluated before its end is reported. Seeds
+/// given by host name are diagnosed only if no node responds. The monitor cannot match failures to
+/// such seeds, because only the poller knows their addresses.
 void ClusterMonitor::onProgress(const poller::PollProgress& progress) {
     m_hasBacklog = !progress.done && progress.requested < progress.known;
     if (!progress.done) {

@@ -25,8 +25,8 @@ class ClusterMonitor {
 public:
     using EventHandler = LiveAnalyzer::EventHandler;
     using GossipHandler = std::function<void(const poller::GossipMessage&)>;
-    /// Returns the local node's member list as if fetched from `asked`, or null if the node has
-    /// none.
+    /// Returns the local node's member list as if it had been fetched from `target`, or null if the
+    /// node has no member list yet.
     using LocalViewProvider =
         std::function<poller::MemberViewRef(base::Instant, const base::Endpoint& target)>;
     /// First ID of the range for internal requests. Their results are not reported.
@@ -152,8 +152,8 @@ private:
     bool m_measuring = false;
     /// Nodes at either end of a link that failed in the last measurement.
     std::set<std::string> m_failedLinkNodes;
-    /// Endpoint checks in progress. The key order must not change meanwhile, because diagnoses
-    /// refer to keys by index.
+    /// Endpoint checks in progress. The gossip keys must not be reordered during a check, because a
+    /// diagnosis refers to a key by its index.
     std::set<poller::PollerCommandId> m_pendingChecks;
     /// Diagnosis of a node that accepts a secondary key. Cleared when that key becomes the primary
     /// key.

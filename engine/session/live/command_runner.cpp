@@ -122,7 +122,8 @@ std::set<apps::Application> CommandRunner::findApplications(
             role.product = "Swimscope";
         } else if (const auto* polled = m_engine.m_monitor->analyzer().status().find(name);
                    polled != nullptr && role.product.empty()) {
-            // Alertmanager has no metadata; only its polled state identifies it.
+            // An Alertmanager node has no metadata. It can be identified only by the application
+            // state in its push/pull response.
             role = *polled->role();
         }
         applications.insert(apps::detectApplication(name, role, stateName()));
@@ -152,7 +153,8 @@ void CommandRunner::operator()(const BroadcastCommand& broadcast) {
     using apps::Application;
     const std::set<Application> applications = findApplications();
     std::vector<Application> recipients(applications.begin(), applications.end());
-    // The broadcast stays queued, so it can also reach a node that joins later.
+    // The broadcast stays queued and may reach a node that joins later. Also check the payload
+    // against the application that such a node would be assumed to run.
     recipients.push_back(apps::detectApplication({}, {}, stateName()));
     for (const Application application : recipients) {
         if (auto status = apps::checkMessage(application, broadcast.payload, broadcast.envelope);
@@ -273,7 +275,8 @@ std::optional<base::Phrase> CommandRunner::findTagRefusal(const apps::Tags& tags
     if (valueOf("role") != "node") {
         return checkServerTags(m_engine.m_settings.settings, tags);
     }
-    // Consul's merge delegate also filters alive messages (protocol.md 8.6).
+    // Consul's merge delegate also filters alive messages, so Consul would discard a tag update
+    // with the wrong datacenter (protocol.md 8.6).
     for (const swim::Member& peer : std::as_const(controller()).host().appNode().node().members()) {
         const apps::MemberRole role = apps::describeMember(peer.identity->meta());
         if (role.product == "Consul" && role.datacenter != valueOf("dc")) {

@@ -10,10 +10,10 @@
 
 namespace swimscope::session {
 
-/// Executes one command on a live engine. The local node reports the results of commands passed to
-/// it, and this class reports exactly one result for the rest. Commands that need the local node
-/// fail outside Join mode. Kept as one class because it is the visitor of the SessionCommand
-/// variant.
+/// Executes one command on a live engine. If the command is passed to the local node, that node
+/// reports the result. For every other command, this class reports exactly one result. Commands
+/// that need the local node fail outside Join mode. Kept as one class because it is the visitor of
+/// the SessionCommand variant.
 class CommandRunner {
 public:
     CommandRunner(LiveEngine& engine, swim::CommandId id) : m_engine(engine), m_id(id) {}
@@ -44,12 +44,13 @@ private:
     JoinController& controller() { return *m_engine.m_controller; }
     void sendToNode(swim::Command command);
     void sendBroadcast(base::Result<swim::Broadcast> broadcast);
-    /// Sends a broadcast to one member over TCP when UDP is blocked. Works only if all members
-    /// retransmit it.
+    /// Sends a broadcast to one member over TCP when UDP is blocked. That member then gossips it.
+    /// Fails unless the broadcast is of a kind that every member retransmits.
     void sendBroadcastOverTcp(swim::Broadcast broadcast, const std::vector<swim::Member>& members);
     /// Announces the local node's updated metadata to the cluster.
     void announceMetadata();
-    /// Returns the application of `recipient`, or by default of every peer that has not left.
+    /// Returns the application that `recipient` runs. Without a recipient, returns the applications
+    /// of all peers that have not left.
     std::set<apps::Application> findApplications(
         const std::optional<std::string>& recipient = std::nullopt);
     /// Returns the cluster's state format, for apps::detectApplication().

@@ -41,7 +41,8 @@ base::Status DemoCluster::startNodes() {
         return base::Error{base::phrase("the demo could not start: {0}", status.error().phrase())};
     }
     m_cluster.start();
-    // Nodes that join after the first poll would be reported as a merge of two clusters.
+    // Wait until all nodes have joined. If nodes joined after the first poll, the diagnosis would
+    // report a merge of two clusters.
     m_loop.runUntil([this] { return m_cluster.node(1)->liveCount() >= m_cluster.truth().size(); },
                     kFormTimeout);
     return {};

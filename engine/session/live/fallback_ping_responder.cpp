@@ -69,8 +69,8 @@ struct OwnedDescriptor {
 struct FallbackPingResponder::Impl final : wire::PacketSink {
     using Clock = std::chrono::steady_clock;
 
-    /// Tracks the packets queued for the engine thread and the time since which it has made no
-    /// progress.
+    /// Tracks the packets that are queued for the engine thread, and how long that thread has made
+    /// no progress.
     struct Handover {
         explicit Handover(FallbackPingResponder::PacketHandler handler)
             : onPacket(std::move(handler)) {}
@@ -105,7 +105,8 @@ struct FallbackPingResponder::Impl final : wire::PacketSink {
     net::Loop& loop;
     const int socket;
     const OwnedDescriptor stopEvent{eventfd(0, EFD_CLOEXEC), "eventfd"};
-    /// Readable except during sleepFor().
+    /// Timer that wakes the helper thread. Its descriptor is readable except while a sleepFor()
+    /// period is running.
     const OwnedDescriptor wakeTimer{::timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC),
                                     "timerfd_create"};
     const Node node;

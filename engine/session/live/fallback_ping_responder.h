@@ -32,8 +32,9 @@ public:
                           PacketHandler onPacket);
     ~FallbackPingResponder();
 
-    /// Makes the helper thread sleep until `time` has elapsed, once it has handled the next
-    /// packets. `time` must be positive. A later call replaces the deadline.
+    /// Makes the helper thread sleep until `time` has elapsed. If the thread is already waiting for
+    /// packets, it handles the next ones before it sleeps. `time` must be positive. A later call
+    /// replaces the deadline.
     void sleepFor(base::Duration time);
     /// Updates the keys and verification flags, which can change at run time.
     void setSecurity(const wire::Security& security);

@@ -63,8 +63,8 @@ base::Status JoinController::makeHost(std::vector<base::Endpoint> listen) {
     const LiveSettings& settings = m_settings.settings;
     auto sockets = net::Sockets::bind(m_loop, listen);
     if (!sockets && (settings.bind.empty() || m_bound.port != 0)) {
-        // A local agent may use the default port, or another process took the port during the
-        // restart. Any free port works.
+        // Fall back to any free port. An agent on this host may be using the default port, or
+        // another process may have taken the previous port during a restart.
         listen.front().port = 0;
         sockets = net::Sockets::bind(m_loop, listen);
     }
@@ -73,8 +73,9 @@ base::Status JoinController::makeHost(std::vector<base::Endpoint> listen) {
     }
     m_bound = (*sockets)->local();
     AddressChoice address = selectAddress();
-    // Keep the address that peers know while the network is down, and during a move until the leave
-    // has been sent.
+    // Keep the old address, which the peers know, in two cases. The first is while the network is
+    // down. The second is after an address change, until the leave for the old address has been
+    // sent.
     const bool offline = address.address.ip.isLoopback() && !m_address.address.ip.isLoopback();
     const bool keepAddress = m_move == MovePhase::Reviving || offline;
     if (m_host != nullptr || !m_announced || !keepAddress) {
@@ -150,8 +151,8 @@ void JoinController::start(std::vector<std::string> seeds) {
     }
 }
 
-/// An entry with the local node's name is not yet a conflict, because it may be an earlier local
-/// node that died.
+/// An entry with the local node's name does not prove a name conflict. The entry may belong to an
+/// earlier local node that died.
 void JoinController::handleView(const poller::MemberView& view) {
     const std::string& name = m_settings.settings.name;
     m_lastPolled = view.observer == name ? m_lastPolled : m_loop.now();
@@ -203,8 +204,8 @@ void JoinController::handleView(const poller::MemberView& view) {
             return m_hooks.onNameTaken(entry->identity->address());
         }
         if (!m_nameWaitDeadline) {
-            // Fetch it explicitly, because a poll round contacts each name only once and the local
-            // node has the same name.
+            // Fetch from that address explicitly. A poll round contacts each name only once, so it
+            // might contact only the local node, which has the same name.
             m_nameWaitDeadline = m_loop.now() + kPreJoinPollTimeout;
             m_hooks.fetch(entry->identity->address().toString());
         }
@@ -295,8 +296,8 @@ bool JoinController::isAlternateLocalAddress(const base::Endpoint& address) cons
 }
 
 void JoinController::restartNode(std::vector<base::Endpoint> listen) {
-    // Keep the port so that peers find the new node. An unreachable node uses an ephemeral port so
-    // that they do not.
+    // Keep the port so that peers find the restarted node. If the inbound UDP check failed, use an
+    // ephemeral port instead, so that peers cannot reconnect and add the node.
     listen.front().port = m_inbound == InboundCheck::Unreachable ? 0 : m_bound.port;
     m_loop.after({}, [weak = std::weak_ptr<JoinController*>(m_alive), listen = std::move(listen)] {
         const auto alive = weak.lock();
@@ -337,7 +338,8 @@ void JoinController::join() {
         if (*m_staleEntry != m_address.address) {
             return reviveStaleEntry();
         }
-        // A node that returns at the same address is the same member, so no leave is needed.
+        // The stale entry has the same address as the new node. Peers treat the two as one member,
+        // so the leave does not have to be repeated.
         m_staleEntry.reset();
     }
     std::vector<std::string> all = m_seeds;
@@ -371,7 +373,8 @@ void JoinController::onReverseProbe() {
 }
 
 void JoinController::forceJoin() {
-    // Confirming the name does not override the other checks.
+    // If the join was refused because of the name, override only the name check. The other checks
+    // still apply.
     if (!isUnreachable() && m_nameCheck.refusal(m_loop.now())) {
         m_nameCheck.confirm();
         if (!m_announced) {
@@ -450,7 +453,9 @@ bool JoinController::isForeignCluster(const poller::MemberView& view) const {
     const swim::MemberTable& table = std::as_const(*m_host).appNode().node().table();
     return livePeerCount() > 0 &&
            isDisjointCluster(view, m_settings.settings.name, [&](const std::string& name) {
-               // Both sides of a partition reap each other, and rejoining them is not a merge.
+               // After a partition, each group reaps the nodes of the other group. Nodes seen
+               // earlier therefore count as known, so that rejoining them is not treated as a
+               // merge.
                return table.find(name) != swim::MemberTable::kNone ||
                       (m_hooks.isKnown && m_hooks.isKnown(name));
            });
@@ -461,7 +466,7 @@ void JoinController::compareSeeds(const poller::MemberView& view) {
     m_seedClusters.handleView(view, m_settings.settings.name);
     if (std::exchange(m_mergeBlocked, m_mergeBlocked && m_seedClusters.hasMultipleClusters()) &&
         !m_mergeBlocked) {
-        // The seeds' clusters have merged on their own.
+        // The seeds now belong to one cluster, so the join is no longer blocked.
         m_refusal.reset();
         m_inbound = InboundCheck::Unknown;
         joinIfReachable();
@@ -471,7 +476,8 @@ void JoinController::compareSeeds(const poller::MemberView& view) {
     }
 }
 
-/// If a seed's member list is still pending, the next tick retries the join.
+/// Also returns true while a seed's member list has not arrived yet. The next tick then retries the
+/// join.
 bool JoinController::wouldMerge() {
     if (m_inbound == InboundCheck::Overridden) {
         return false;
@@ -494,11 +500,13 @@ bool JoinController::leave(swim::CommandId id, const diagnosis::ClusterStatus& s
     m_host->stopJoining();
     m_leaving = id;
     swim::Leave leave = kLeave;
-    // The cluster may list this name for another node or from an earlier leave. A leave intent
-    // would then remove that node, or be a second intent for the same leave (protocol.md 8.5).
+    // Send no leave if the join was refused, because the cluster may already list this name. If the
+    // entry belongs to another node, a leave intent would remove that node. If the entry is from an
+    // earlier leave, the intent would be a duplicate (protocol.md 8.5).
     leave.silent =
         livePeerCount() > 0 && m_state.state().kind == events::ConnectionState::Kind::Refused;
-    // A node without seeds counts as announced from the start, even if every join was refused.
+    // Without seeds, m_announced is true from the start, even if every join was refused. The flag
+    // alone therefore does not show that peers may list the node.
     const bool hasSeeds = (!m_seeds.empty() || !m_lastKnown.empty()) && !m_nameCheck.blocksJoin();
     const bool mayBeListed =
         !m_state.isOutside() && ((m_announced && hasSeeds) || livePeerCount() > 0);
@@ -577,7 +585,8 @@ void JoinController::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent even
 void JoinController::finishLeave(swim::CommandResult result) {
     m_leaving.reset();
     m_left = true;
-    // Without a network, the local node and its peers have already marked each other dead.
+    // Without a network, the local node has already marked its peers dead, and they have marked it
+    // dead. The leave then reaches no peer and counts as unacknowledged.
     const bool cutOff = !isOnline() && !m_state.isOutside();
     m_leaveUnacked = !m_leaveAcked && (result.elapsed || cutOff);
     if (m_leaveUnacked) {
@@ -792,7 +801,8 @@ void JoinController::tick(const diagnosis::ClusterStatus& status) {
         return restartNode(m_settings.listen);
     }
     if (!m_announced && m_nameCheck.isTakenAt({m_address.address.ip, m_bound.port})) {
-        // Agents reconnect to a failed member's address and would add the local node there.
+        // Move to another port. Serf agents try to reconnect to a failed member's address, and they
+        // would add the local node to the cluster if it listened there.
         m_bound.port = 0;
         return restartNode(m_settings.listen);
     }
@@ -801,8 +811,8 @@ void JoinController::tick(const diagnosis::ClusterStatus& status) {
     pollUntilListed();
     const bool hasLivePeers = inputs.livePeers > 0;
     if (hasLivePeers && !m_announced) {
-        // A peer reconnected to an earlier node at this address and added the local node before it
-        // joined.
+        // A peer tried to reconnect to an earlier node at this address. As a result, the peer added
+        // the local node to the cluster before the local node started to join.
         startInboundCheck();
     }
     if (m_inbound == InboundCheck::Pending && m_loop.now() >= m_inboundDeadline) {
@@ -843,8 +853,8 @@ std::uint64_t countReceived(const swim::Counters& counters) {
 
 }  // namespace
 
-/// Pings peers that are known to respond. If most members are down, all regular probes may target
-/// them, so the lack of acks would not prove a local network problem.
+/// Pings peers that are known to respond. If most members are down, all regular probes may go to
+/// those members. Missing acks for regular probes therefore do not prove a local network problem.
 void JoinController::pingRespondingPeers(const diagnosis::ClusterStatus& status,
                                          const JoinInputs& inputs) {
     const swim::Node& node = std::as_const(*m_host).appNode().node();
@@ -907,9 +917,9 @@ void JoinController::resetIfIsolated(const JoinInputs& inputs) {
         refutation.pushPulls = swim::kAnnouncingPushPulls;
         m_host->command(/*id=*/0, refutation);
     }
-    // No restart is needed if TCP probes still succeed, because the node then suspects no peer. A
-    // single peer has no third node to be misinformed, and a node that never received anything has
-    // a different problem.
+    // Skip the restart in three cases. If only UDP is blocked, TCP probes still succeed, so the
+    // node suspects no peer. If the node has never received anything, it has a different problem.
+    // If there is only one peer, no third node exists that could receive false dead messages.
     if (m_inboundUdpBlocked || received == 0 || liveCount < 3) {
         return;
     }
@@ -959,8 +969,9 @@ void JoinController::reviveStaleEntry() {
     restartNode(m_settings.listen);
 }
 
-/// The leave must follow quickly, because peers' probes to the old address fail. Live peers alone
-/// do not prove the rejoin, because the member list is stale after a suspend.
+/// The leave must follow the rejoin quickly, because the peers' probes to the old address fail.
+/// Live entries in the member list do not prove that the rejoin has completed, because the list is
+/// stale after a suspend.
 void JoinController::leaveOnceRevived(bool hasLivePeers) {
     if (m_move == MovePhase::Reviving &&
         ((hasLivePeers && !m_host->isJoining()) || m_loop.now() > *m_moveStart + kReviveTimeout)) {

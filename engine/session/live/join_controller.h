@@ -55,8 +55,8 @@ public:
         std::function<void(const base::Endpoint&)> onNameTaken;
         /// Returns true if a node with this name has ever been seen in the cluster.
         std::function<bool(const std::string&)> isKnown = {};
-        /// Returns true if an earlier local node with the same name stopped at this address with an
-        /// unacknowledged leave.
+        /// Returns true if an earlier local node with the same name ran at this address and no peer
+        /// acknowledged its leave.
         std::function<bool(const base::Endpoint&)> hasUnackedLeave = {};
         /// Queries `agent` for the member with the local node's name. The response is passed to
         /// handleLookup().
@@ -84,13 +84,13 @@ public:
     void onReverseProbe();
     /// Allows the join even if the seeds belong to different clusters. Call this after start().
     void allowMerge() { m_seedClusters = {}; }
-    /// Overrides the reported refusal at the user's request, and contacts the seeds.
+    /// Joins at the user's request despite the reason for refusal that was reported earlier.
     void forceJoin();
     /// Rejoins after a system suspend, during which peers have declared the local node dead.
     void onResume();
-    /// Joins through these seeds only and reports the result with `id`. It fetches their member
-    /// lists first, for two reasons. A name conflict can make a Serf agent shut itself down
-    /// (protocol.md 8.2, _serf_conflict), and two clusters must be merged only on request.
+    /// Joins through the given seeds only and reports the result with `id`. The seeds' member lists
+    /// are fetched first, for two reasons. First, a name conflict can make a Serf agent shut itself
+    /// down (protocol.md 8.2, _serf_conflict). Second, two clusters must be merged only on request.
     void joinThrough(swim::CommandId id, std::vector<std::string> seeds, bool allowsMerge);
     /// Returns true if the node has not joined because members can be polled but cannot ping this
     /// host.
@@ -100,7 +100,8 @@ public:
     bool isLeaveUnacked() const {
         return m_left ? m_leaveUnacked : isLeaving() && !m_leaveAcked && !isOutside();
     }
-    /// Returns the cluster's apps::userStateName(), "plain", or "" before the first poll.
+    /// Returns the name of the cluster's user state format, as given by apps::userStateName(), or
+    /// "plain". Returns an empty string before the first poll.
     std::string_view stateName() const { return m_detectedApp; }
     /// Returns true if peers list the local node but no UDP packet has arrived from them recently,
     /// so probes succeed only over TCP.
@@ -139,10 +140,11 @@ private:
         Barred,
         Overridden
     };
-    /// Phase of a move to another address.
+    /// Phase of an address change. In Reviving, the node rejoins under its old address. In Leaving,
+    /// it leaves under that address.
     enum class MovePhase : std::uint8_t { None, Reviving, Leaving };
-    /// Initial delay before peers are polled after a join. It doubles until a peer lists the local
-    /// node.
+    /// Initial delay between a join and the poll that checks whether peers list the local node. The
+    /// delay doubles until a peer lists the node.
     static constexpr base::Duration kListingPollDelay = std::chrono::milliseconds(700);
     /// Time to wait for a peer to acknowledge the leave.
     static constexpr base::Duration kLeaveAckTimeout = std::chrono::seconds(2);
@@ -186,9 +188,9 @@ private:
     void rememberPeers();
     bool isRespondingPeer(const diagnosis::MemberStatus& member) const;
     bool isColocated(const base::IpAddress& ip) const;
-    /// Returns the number of peers that the local node considers alive. Once there have been remote
-    /// peers, peers on this host are not counted. Otherwise nodes that are isolated together would
-    /// never rejoin.
+    /// Returns the number of peers that the local node considers alive. If the node has ever had a
+    /// peer on another host, peers on this host are not counted. Otherwise, nodes on this host that
+    /// lose the network together would keep each other as live peers and never rejoin.
     std::size_t livePeerCount() const;
     JoinInputs collectInputs(const diagnosis::ClusterStatus& status) const;
     /// Polls early after a join to confirm that peers list the local node, instead of waiting for
@@ -197,13 +199,13 @@ private:
     void handleAddressChange(bool hasLivePeers);
     /// Leaves the cluster and restarts the local node afterward.
     void leaveAndRejoin();
-    /// Restarts the node with the address of its stale entry, so that it can send a leave for that
-    /// entry.
+    /// Restarts the node under the address of an earlier local node that peers still list as
+    /// failed. The node can then send the missing leave for that entry.
     void reviveStaleEntry();
     /// Leaves once peers have seen the node alive at its old address.
     void leaveOnceRevived(bool hasLivePeers);
-    /// Pings the other address under which peers list the local node's name, to check whether a
-    /// node responds there.
+    /// If peers list the local node's name at a different address, pings that address to check
+    /// whether a node responds there.
     void pingNameOwner();
     /// Restarts the node if it receives nothing from its peers. An isolated node marks all peers
     /// dead and would gossip that on reconnecting, so it discards its member list and rejoins.
@@ -220,8 +222,9 @@ private:
     Hooks m_hooks;
     base::Endpoint m_bound;
     AddressChoice m_address;
-    /// Local address under which peers list the node. They reject any other address while the node
-    /// responds there, so it is advertised for as long as this host has it.
+    /// Address of this host at which peers list the local node. Peers reject any other address for
+    /// the name while the node responds at this one. The node therefore advertises this address for
+    /// as long as the host has it.
     std::optional<base::Endpoint> m_listedAddress;
     /// Address of an earlier local node whose leave was not acknowledged. Cleared once the leave is
     /// repeated.
@@ -248,8 +251,8 @@ private:
     /// Set after a key switch. The poller has the new key at the next tick and must then poll
     /// again.
     bool m_needsPoll = false;
-    /// Time until which a listed node with the same name may respond before the join proceeds.
-    /// Empty if there is no such node.
+    /// If the cluster already lists a node with the local node's name, the join waits until this
+    /// time for that node to respond. Empty if no such node is listed.
     std::optional<base::Instant> m_nameWaitDeadline;
     /// True once the node has started to join through the seeds.
     bool m_announced = false;
@@ -273,8 +276,8 @@ private:
     base::Duration m_listingPollDelay{};
     InboundCheck m_inbound = InboundCheck::Unknown;
     base::Instant m_inboundDeadline{};
-    /// Other address under which peers list the local node's name, and whether a node responds
-    /// there.
+    /// `m_nameOwner` is set if peers list the local node's name at a different address.
+    /// `m_nameTaken` is true if a node responds at that address.
     std::optional<base::Endpoint> m_nameOwner;
     bool m_nameTaken = false;
     /// See JoinInputs::unrefutable.

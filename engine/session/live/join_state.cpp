@@ -36,7 +36,7 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now, const JoinI
         return Kind::Offline;
     }
     if (inputs.livePeers == 0 && (inputs.inboundBlocked || inputs.refusal)) {
-        // A node that peers list has joined, even if it rejects those peers itself.
+        // If peers list the local node, it has joined, even if it rejects those peers itself.
         return !inputs.inboundBlocked && inputs.listedBy > 0 ? Kind::Joined : Kind::Refused;
     }
     if (inputs.livePeers == 0) {

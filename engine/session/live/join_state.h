@@ -37,8 +37,9 @@ struct JoinInputs {
     bool inboundBlocked = false;
     /// Reason why the local node cannot join with its current configuration, with advice.
     std::optional<base::Phrase> refusal;
-    /// Other address under which peers list the local node's name. `nameTaken` is true if a node
-    /// with that name responds there, so the entry will not be reaped.
+    /// `conflictAddress` is set if peers list the local node's name at a different address.
+    /// `nameTaken` is true if a node with that name responds there, which means that the entry will
+    /// not be reaped.
     std::optional<base::Endpoint> conflictAddress;
     bool nameTaken = false;
     std::string name;
@@ -61,7 +62,8 @@ public:
     /// Returns the new state if it or its text has changed, and nullopt otherwise.
     std::optional<events::ConnectionState> update(base::Instant now, const JoinInputs& inputs);
     const events::ConnectionState& state() const { return m_state; }
-    /// Returns true if the local node has not been admitted, or had not been when it left.
+    /// Returns true if the cluster has not admitted the local node. After a leave, returns the
+    /// value from the time of the leave.
     bool isOutside() const { return m_isOutside; }
 
 private:

@@ -80,8 +80,8 @@ void LiveAnalyzer::tick() {
     if (!m_status->headline.healthy) {
         scheduleEvaluation();
     } else if (m_loop.now() >= m_status->at + kHealthyInterval) {
-        // In a healthy cluster only a long response timeout can change the status, so evaluate less
-        // often.
+        // While the cluster is healthy, the status changes without an event only when a long
+        // response timeout expires. Less frequent evaluations are therefore sufficient.
         evaluate();
     }
     if (m_loop.now() - m_lastSave >= kSaveInterval) {

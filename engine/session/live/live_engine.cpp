@@ -353,7 +353,8 @@ void LiveEngine::renameAfterConflict(const base::Endpoint& claimant) {
                      settings.name, claimant.toString(), free),
         /*persistent=*/true});
     settings.name = free;
-    // Peers keep gossiping to this address, so the new node must decode Serf from the start.
+    // Peers keep gossiping to this address, so the new node must decode Serf messages from the
+    // start.
     settings.app = "serf";
     settings.keys = std::as_const(*m_controller).host().appNode().node().security().keyring.keys();
     m_settings.hasDefaultName = true;
@@ -452,8 +453,9 @@ base::Status LiveEngine::saveUnackedLeave() {
     return m_unackedLeaves.add(std::move(entry));
 }
 
-/// Removes stored leaves that are resolved. Member lists polled before a pending leave are not
-/// evidence about it.
+/// Removes the stored unacknowledged leaves that no longer need to be repeated. Does nothing while
+/// a leave is waiting to be repeated, because the member lists may have been polled before that
+/// leave.
 void LiveEngine::pruneAckedLeaves() {
     const bool viewsAreCurrent =
         !m_controller || m_connection.kind == events::ConnectionState::Kind::Joined;
@@ -582,7 +584,8 @@ void LiveEngine::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent event) {
     if (auto* appEvent = std::get_if<apps::AppEvent>(&event)) {
         const auto* query = std::get_if<apps::QueryReceived>(appEvent);
         if (query != nullptr && query->conflictsWith) {
-            // The node cannot be destroyed in its own callback, and several votes may be queued.
+            // Defer the rename, because the node cannot be destroyed in its own callback. Several
+            // conflict queries may be queued, so rename only if the name has not changed yet.
             schedule({}, [name = m_settings.settings.name,
                           at = *query->conflictsWith](LiveEngine& self) {
                 if (self.m_settings.settings.name == name) {
@@ -616,11 +619,12 @@ void LiveEngine::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent event) {
         }
         return;
     }
-    // Skip raw user messages, which the application protocol reports in decoded form, and
-    // push/pulls with the session's own poller.
+    // Skip raw user messages, because the application protocol reports them in decoded form. Also
+    // skip push/pulls with the session's own poller.
     const auto* exchange = std::get_if<swim::PushPullDone>(&swimEvent);
     const bool isOwnPoll = exchange != nullptr && m_monitor->hasDialedFrom(exchange->peer);
-    // A name conflict is reported as a finding instead.
+    // An ack from another node with the local node's name indicates a name conflict. The conflict
+    // is reported as a finding, so skip the event.
     const auto* answered = std::get_if<swim::ProbeAnswered>(&swimEvent);
     const bool isNameConflict = answered != nullptr && answered->node == m_settings.settings.name;
     if (!isOwnPoll && !isNameConflict &&

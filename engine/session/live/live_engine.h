@@ -73,8 +73,9 @@ private:
     /// Replaces the local node without a leave. Falls back to observing if that fails.
     bool replaceLocalNode(const std::optional<base::Endpoint>& owner);
     void joinIfNameFree();
-    /// Repeats an unacknowledged leave after a switch to Observe mode. Once peers are reachable
-    /// again and still list the local node as not left, it joins briefly and leaves again.
+    /// Repeats an unacknowledged leave after a switch to Observe mode. Waits until peers are
+    /// reachable again. If they still list the local node in a state other than left, the node
+    /// joins briefly and leaves again.
     void retryUnackedLeave();
     /// Stores the local node's leave for the next start if no peer acknowledged it.
     base::Status saveUnackedLeave();

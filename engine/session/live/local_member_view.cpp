@@ -32,8 +32,9 @@ struct SortedRow {
     swim::Slot row = 0;
 };
 
-/// Sorts rows whose names share their first `from` bytes. To limit cache misses, it packs seven
-/// bytes of each name and their count into an integer key.
+/// Sorts rows by name. All names must have the same first `from` bytes. To limit cache misses, the
+/// rows are compared by an integer key that contains up to seven further bytes of the name and the
+/// number of those bytes.
 void sortByName(const swim::MemberTable& table, std::span<SortedRow> rows, std::size_t from) {
     constexpr std::size_t kBytes = 7;
     for (SortedRow& item : rows) {

@@ -38,9 +38,10 @@ public:
     /// the keys may have changed. Returns an error the first time that the thread cannot start;
     /// later calls retry.
     base::Status startFallbackResponder();
-    /// Returns the delay until the next session tick, which is placed just before a probe to save a
-    /// wakeup. In a small cluster it also lets the fallback responder sleep until that tick is
-    /// overdue. This is early enough, because peers wait a full probe interval for an ack.
+    /// Returns the delay until the next session tick. The tick is scheduled just before a probe to
+    /// save a wakeup. In a small cluster, this function also makes the fallback responder sleep
+    /// until the tick is overdue. The responder still wakes in time, because peers wait a full
+    /// probe interval for an ack.
     base::Duration prepareNextTick();
     void joinSeeds(std::vector<std::string> seeds);
     void stopJoining();

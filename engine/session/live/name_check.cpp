@@ -28,7 +28,8 @@ std::optional<std::uint64_t> NameCheck::checkView(base::Instant now,
     if (serf == nullptr) {
         return std::nullopt;
     }
-    // Any memberlist state counts: a crashed agent is listed as alive until a probe fails.
+    // The name is taken regardless of the entry's state. Even an alive entry may belong to a
+    // crashed agent, which stays listed as alive until a probe fails.
     if (row != nullptr) {
         m_state = State::Taken;
         m_owner = row->identity->address();

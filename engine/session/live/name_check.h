@@ -13,30 +13,29 @@ namespace swimscope::session {
 
 /// Checks before a join that the local node's name does not belong to another Serf agent. An agent
 /// that restarts and finds its name in use shuts its gossip down (protocol.md 8.2).
-///
-/// Serf lists failed and left members for a day or more, but its push/pull state has only their
-/// names. To recognize an earlier Swimscope node, the caller looks up the member's tags with
-/// apps::encodeAddressQuery(). Performs no I/O.
+/// Serf lists failed and left members for a day or more, but its push/pull state contains only
+/// their names. To determine whether such a member was an earlier Swimscope node, the caller looks
+/// up its tags with apps::encodeAddressQuery(). Performs no I/O.
 class NameCheck {
 public:
     /// With `isConfirmed` the check never blocks a join.
     NameCheck(std::string name, bool isConfirmed)
         : m_name(std::move(name)), m_state(isConfirmed ? State::Allowed : State::Unlisted) {}
 
-    /// Checks one member list. Returns the Lamport time for a tag lookup if the caller must send
-    /// one to that agent, at most once per second.
+    /// Checks one member list. If the caller must send a tag lookup to the agent that supplied the
+    /// list, returns the Lamport time for that query. Requests at most one lookup per second.
     std::optional<std::uint64_t> checkView(base::Instant now, const poller::MemberView& view);
     /// Handles the response to a tag lookup. Ignores responses for other names.
     void handleLookup(const apps::SerfMemberAddress& member);
     /// Allows the name from now on.
     void confirm() { m_state = State::Allowed; }
-    /// Discards a refusal, before a join to a possibly different cluster.
+    /// Discards an earlier refusal. Call this before joining what may be a different cluster.
     void reset() { *this = NameCheck(m_name, m_state == State::Allowed); }
 
     /// True while the name belongs to another node or a lookup is unanswered.
     bool blocksJoin() const { return m_state == State::Unverified || m_state == State::Taken; }
-    /// Returns the reason for blocksJoin(), except during the first kPreJoinPollTimeout of a
-    /// lookup.
+    /// Returns the reason why blocksJoin() is true. Returns nullopt while a lookup has been
+    /// unanswered for less than kPreJoinPollTimeout.
     std::optional<base::Phrase> refusal(base::Instant now) const;
     /// Returns true if the name belongs to another node that was last seen at `address`.
     bool isTakenAt(const base::Endpoint& address) const {

@@ -34,7 +34,7 @@ UnackedLeaveStore::UnackedLeaveStore(std::string folder) : m_folder(std::move(fo
          m_nodes.size() < kMaxUnackedLeaves;
          file.increment(missing)) {
         const std::string path = file->path().string();
-        // A file that is still being written has a different extension.
+        // Skip temporary files that are still being written. They have a different extension.
         const bool isComplete = file->path().extension() == kExtension;
         auto members = StateFile(isComplete ? path : std::string()).read();
         if (members && !members->empty()) {

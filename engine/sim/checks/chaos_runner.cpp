@@ -17,8 +17,8 @@ using std::chrono::seconds;
 constexpr std::size_t kMinRunningHosts = 3;
 constexpr std::size_t kMaxAddedHosts = 3;
 /// Two nodes that have marked each other dead can reap each other after a join, before either
-/// refutation arrives. memberlist then leaves them disconnected, so a second join is allowed, as
-/// with agents that retry joins.
+/// refutation arrives. memberlist never reconnects such nodes. The test therefore allows a second
+/// join, just as real agents retry their joins.
 constexpr int kMaxJoinAttempts = 2;
 
 std::vector<HostId> runningHosts(const Cluster& cluster) {
@@ -109,8 +109,9 @@ ChaosRunner::ChaosRunner(std::uint64_t seed) : m_random(seed ^ 0xad5e75a1u) {
     m_options.converged = m_random.below(2) == 0;
     m_options.exchangesTables = m_random.below(2) == 0;
     m_mildFaultsOnly = m_random.below(4) == 0;
-    // With the local profile's multiplier of 2, two nodes that suspect each other can both miss the
-    // refutation. They then stop probing each other, and convergence time is unbounded.
+    // Raise the retransmit multiplier. With the local profile's value of 2, two nodes that suspect
+    // each other can both miss the refutation. They then stop probing each other, and convergence
+    // time is unbounded.
     m_options.node.retransmitMult = m_mildFaultsOnly ? 40 : 8;
     if (m_random.below(4) == 0) {
         m_options.secrets.keys.emplace_back(16, static_cast<std::uint8_t>(seed));

@@ -66,14 +66,14 @@ private:
     ChaosResult m_result;
 };
 
-/// Returns the maximum time from a join after healing until all nodes converge. It is the sum of
-/// the slowest chain of timers: failure detection at the worst health score, an unconfirmed
-/// suspicion, reaping of entries that block a node with a new address, and enough push/pulls to
-/// reach every node.
+/// Returns the maximum time that the nodes of a healed cluster need to converge after a join. It is
+/// the sum of the slowest chain of timers: failure detection at the worst health score, an
+/// unconfirmed suspicion, reaping of entries that block a node with a new address, and enough
+/// push/pulls to reach every node.
 base::Duration convergenceBound(const swim::Options& node, std::size_t nodes);
 
-/// Returns true if every running host that is not leaving lists exactly those hosts as alive, each
-/// with its current incarnation and metadata.
+/// Considers the hosts that are running and not leaving. Returns true if each of them lists exactly
+/// these hosts as alive, with their current incarnations and metadata.
 bool isFullyConverged(const Cluster& cluster);
 
 }  // namespace swimscope::sim

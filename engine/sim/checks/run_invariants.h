@@ -26,11 +26,11 @@ public:
                   Violations& violations) override;
 };
 
-/// Without packet loss, a probe between two hosts unaffected by faults always succeeds. If the only
-/// faults were process stops and starts, no such host declares another one dead. (A slow node can
-/// suspect a healthy one, and the gossiped suspicion can expire before the refutation arrives. That
-/// is inherent in the protocol and mitigated by Lifeguard. A failed direct probe, however,
-/// indicates a bug.)
+/// Without packet loss, a probe between two hosts that no fault has affected always succeeds. In
+/// addition, if the only faults were process stops and starts, an unaffected host never declares
+/// another unaffected host dead. (With other faults, a slow node can suspect a healthy one, and the
+/// gossiped suspicion can expire before the refutation arrives. That is inherent in the protocol
+/// and mitigated by Lifeguard. A failed direct probe, however, indicates a bug.)
 class NoFalseDeath : public Invariant {
 public:
     const char* name() const override { return "no false death"; }

@@ -21,7 +21,8 @@ public:
 
     /// Advances the user event clock by `count`.
     void addUserEvents(std::uint64_t count) { m_events += count; }
-    /// Records a leave intent for the member that is newer than the member's own status.
+    /// Records a leave intent for the member. The intent has a later Lamport time than the member's
+    /// join.
     void addLeaveIntent(const std::string& name) { m_leaveIntents.insert(name); }
     /// Simulates a missed leave message, so that the agent treats the member as failed.
     void dropLeave(const std::string& name) {

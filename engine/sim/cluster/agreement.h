@@ -11,13 +11,13 @@
 namespace swimscope::sim {
 
 /// Tracks whether every host lists exactly the running hosts, in constant time per event. Each
-/// host's set of live members is stored as the sum of the 64-bit hashes of their names and compared
-/// with the expected sum.
+/// host's set of live members is stored as the sum of the 64-bit hashes of their names. That sum is
+/// compared with the sum for the running hosts.
 class Agreement {
 public:
     void addHost();
-    /// Adds `host` to the set that every node must list, and starts checking its own member list,
-    /// which is initially empty.
+    /// Adds `host` to the set of hosts that every node must list. Also starts checking the member
+    /// list of `host`, which is initially empty.
     void addParticipant(HostId host, const std::string& name, base::Instant now);
     /// Like addParticipant(), for a host that starts with a complete member list. Call
     /// markConverged() after adding the last such host.

@@ -92,7 +92,8 @@ const Host* Cluster::targetHost(const ScheduledEvent& event) const {
 }
 
 void Cluster::prefetchUpcoming() const {
-    // One step for the host, one for its node, and then the node's own prefetch steps.
+    // The first step prefetches the host and the second prefetches its node. The node defines the
+    // remaining steps.
     constexpr std::size_t kSteps = 2 + swim::Node::kPrefetchSteps;
     static_assert(kSteps <= Scheduler::kLookahead);
     const auto upcoming = m_clock.scheduler().upcoming();

@@ -102,12 +102,13 @@ public:
 private:
     void dispatch(const ScheduledEvent& event);
     void handleArrival(const ScheduledEvent& event);
-    /// Prefetches the nodes targeted by the upcoming events. Each call advances every node by one
-    /// prefetch step.
+    /// Prefetches into the CPU cache the nodes that the upcoming events will access. Each call
+    /// performs one more prefetch step for each of these nodes.
     void prefetchUpcoming() const;
     const Host* targetHost(const ScheduledEvent& event) const;
 
-    // TransportHandler implementation, for both hosts and attached machines.
+    // Implementation of TransportHandler. It serves both hosts and attached state machines (see
+    // attach()).
     void deliver(HostId to, Input input) override;
     std::uint32_t generationOf(HostId host) const override;
     io::ExchangeId nextAccepted(HostId host) override;

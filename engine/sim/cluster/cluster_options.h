@@ -25,8 +25,8 @@ struct ClusterOptions {
     std::map<HostId, swim::Options> nodeOverrides;
     Secrets secrets;
     Link link;
-    /// If true, all nodes start with a complete member list. Otherwise they join the first node one
-    /// at a time within `joinSpread`.
+    /// If true, all nodes start with a complete member list. Otherwise the nodes join the first
+    /// node one after another, spread over the time `joinSpread`.
     bool converged = false;
     base::Duration joinSpread = std::chrono::seconds(1);
     /// If true, push/pulls pass member lists in memory instead of encoding them. The result is the

@@ -61,10 +61,11 @@ struct Slow {
 struct Disable {
     enum class Part : std::uint8_t {
         None,  ///< Restores normal operation.
-        /// File descriptor exhaustion: the kernel accepts TCP connections, but the process neither
-        /// reads nor opens any.
+        /// Simulates file descriptor exhaustion. The kernel still accepts TCP connections, but the
+        /// process does not read from them and cannot open new ones.
         Streams,
-        /// A callback that never returns: only TCP pings are answered, and timers do not fire.
+        /// Simulates a callback that never returns. The process answers only TCP pings, and its
+        /// timers do not fire.
         Gossip,
     };
     HostId host = kNoHost;
@@ -97,14 +98,15 @@ struct Partition {
 /// Dead hosts are not restarted.
 struct Heal {};
 
-/// Selects links: all links of one host if only `from` is set, both directions between a pair, or
-/// all links if both are kNoHost.
+/// Selects network links. If only `from` is set, all links of that host are selected. If both hosts
+/// are set, both directions between them are selected. If neither is set (kNoHost), all links are
+/// selected.
 struct LinkSelector {
     HostId from = kNoHost;
     HostId to = kNoHost;
 };
-/// A firewall rule that drops one transport on the selected links. It may also name an attached
-/// machine (see Cluster::attach).
+/// A firewall rule that drops either UDP or TCP traffic on the selected links. The links may also
+/// belong to an attached state machine, such as a poller (see Cluster::attach).
 struct Block {
     LinkSelector links;
     Transport transport = Transport::Datagram;
@@ -136,8 +138,8 @@ struct SetReorder {
 struct AddHost {
     /// If empty, the next default name is used, such as "n-0051".
     std::string name;
-    /// If set, the new node uses this host's name, which causes a name conflict. The simulation
-    /// still uses the new host's own name.
+    /// If set, the new node takes the name of the given host, which causes a name conflict. The
+    /// simulation still identifies the new host by its own host name.
     HostId duplicateNameOf = kNoHost;
 };
 /// Performs a push/pull with each seed in turn, or with every running host if `seeds` is empty.
@@ -150,7 +152,7 @@ struct JoinHosts {
 struct BroadcastText {
     HostId host = kNoHost;
     base::Bytes bytes;
-    /// Adds the Swimscope envelope. Live labs only.
+    /// If true, the message is wrapped in the Swimscope envelope. Only live labs support this.
     bool envelope = false;
 };
 /// Sends a user message to one node over TCP (`reliable`) or UDP.
@@ -159,7 +161,7 @@ struct SendText {
     HostId to = kNoHost;
     base::Bytes bytes;
     bool reliable = true;
-    /// Adds the Swimscope envelope. Live labs only.
+    /// If true, the message is wrapped in the Swimscope envelope. Only live labs support this.
     bool envelope = false;
 };
 struct SetMeta {

@@ -158,7 +158,8 @@ base::Status FaultApplier::operator()(const Stutter& fault) {
     return {};
 }
 
-/// Starts the next phase of a stutter cycle, unless the cycle was replaced or is no longer allowed.
+/// Starts the next phase of a Stutter fault. Does nothing if a newer Stutter has replaced this one,
+/// or if the lab no longer supports the fault.
 void FaultApplier::advanceStutter(const Stutter& fault, std::uint64_t run, bool blocked) {
     if (m_stutterRuns[fault.host] != run || !m_hosts.checkSupported(fault)) {
         return;

@@ -52,15 +52,17 @@ private:
     /// Fails for external nodes, which the lab cannot control.
     base::Status checkManaged(HostId id) const;
     base::Status checkRunning(HostId id) const;
-    /// Also fails if the process is paused, because it cannot handle commands.
+    /// Like checkRunning(), but also fails if the process is paused, because a paused process
+    /// cannot handle commands.
     base::Status checkNotPaused(HostId id) const;
 
     void markAffected(HostId id);
     void markAllAffected();
     base::Status changeLinks(const LinkSelector& where, const std::function<void(Link&)>& change);
     void advanceStutter(const Stutter& fault, std::uint64_t run, bool blocked);
-    /// Marks the host as affected if it and a peer cannot decrypt each other's messages, which is
-    /// equivalent to a cut link. A correctly ordered key rotation never causes this.
+    /// Marks the host as affected by a fault if the host or one of its peers lacks the other's
+    /// primary key. Such a mismatch is equivalent to a cut link. A correctly ordered key rotation
+    /// never causes one.
     void checkKeyMismatch(HostId id);
 
     const LabWorld& m_world;

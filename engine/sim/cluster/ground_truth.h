@@ -73,12 +73,13 @@ public:
     bool hasRenamedNodes = false;
     /// True if links lose packets at random, so any node may be suspected.
     bool lossy = false;
-    /// True if a process or link was ever paused, slowed, cut or otherwise degraded, so incorrect
-    /// states may be gossiped. Never reset.
+    /// True if a process or link was ever paused, slowed, cut or otherwise degraded. Nodes may then
+    /// gossip incorrect states. The flag is never reset.
     bool degraded = false;
 
 private:
-    /// Returns 17 for "n-0017", which lets most lookups skip the map.
+    /// Extracts the host ID from a default name, for example 17 from "n-0017". This lets most
+    /// lookups skip the name map.
     static HostId parseDefaultName(std::string_view name) {
         if (name.size() < 3 || name[0] != 'n' || name[1] != '-' || name.size() > 9) {
             return kNoHost;

@@ -111,7 +111,8 @@ public:
     /// Sets the input delay. A zero latency removes the delay and makes queued input ready
     /// immediately.
     void setInputDelay(Latency delay);
-    /// Sets the node name (unless empty) and the advertised address for the next process.
+    /// Sets the node name and the advertised address for the host's next process. An empty
+    /// `nodeName` leaves the name unchanged.
     void setIdentity(const std::string& nodeName, std::optional<base::Endpoint> address);
     void setLeaving() { m_leaving = true; }
     /// Prefetches the memory needed for the next input. Step 0 covers the host, step 1 the node,

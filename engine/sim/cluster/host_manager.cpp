@@ -136,7 +136,7 @@ void HostManager::boot(HostId id) {
 
 void HostManager::terminate(HostId id) {
     Host& host = at(id);
-    // Do this while the process still counts as running, so that its connections can send resets.
+    // End the connections while the process still counts as running, so that they can send resets.
     m_transport.streams().processEnded(m_clock.now(), id);
     host.halt();
     m_truth.host(id).markStopped(m_clock.now());
@@ -250,8 +250,9 @@ void HostManager::schedule(base::Duration delay, std::function<void()> callback)
 void HostManager::onNodeEvent(Host& host, swim::Event& event) {
     if (auto& agent = host.application().agent) {
         agent->handleEvent(event);
-        // Serf broadcasts a leave intent before memberlist leaves. An agent that could receive the
-        // intent therefore treats the member as left, even if memberlist declares it dead.
+        // Serf broadcasts a leave intent before its memberlist layer leaves. An agent that is
+        // reachable from the leaving member therefore treats that member as left, even if
+        // memberlist declares it dead.
         if (const auto* died = std::get_if<swim::Died>(&event)) {
             const HostId deadHost = m_truth.find(died->member.name());
             if (deadHost != kNoHost && m_truth.host(deadHost).leaving &&

@@ -32,7 +32,7 @@ public:
         return at(id).running() ? at(id).generation() : 0;
     }
 
-    // HostControl
+    // Implementation of HostControl.
     void onFaultApplied(const Fault& fault) override;
     base::Result<HostId> addHost(const std::string& name, const std::string& nodeName) override;
     base::Status prepareRestart(const Restart& restart) override;

@@ -14,9 +14,10 @@
 
 namespace swimscope::sim {
 
-/// Read-only interface to a lab cluster of real nodes. A simulation and a live lab differ in their
-/// clock, their transport and their HostControl. Faults, annotations and frames are built on this
-/// interface and work with both.
+/// Read-only interface to a lab cluster of real nodes. The lab is either a simulation or a live
+/// lab, which uses real sockets and real time. The two differ in their clock, their transport and
+/// their HostControl. Faults, annotations and display frames are built on this interface and work
+/// with both.
 class LabWorld {
 public:
     virtual ~LabWorld() = default;

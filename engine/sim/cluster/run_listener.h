@@ -45,7 +45,8 @@ struct NodeSample {
     /// True if the input was expire().
     bool expired = false;
     std::optional<base::Instant> deadline;
-    /// Number of queued broadcasts. It is only sampled occasionally and is 0 otherwise.
+    /// Number of queued broadcasts. The queue is measured only occasionally, and the value is 0 in
+    /// all other samples.
     std::uint64_t queued = 0;
 };
 

@@ -45,7 +45,8 @@ void RunMonitor::onTimersExpired(base::Instant now, std::uint64_t steps, const H
     if (m_checker == nullptr) {
         return;
     }
-    // Counting the queue costs more than the rest of an idle node's step, so only sample it.
+    // Measuring the queue length costs more than the rest of an idle node's step, so measure it
+    // only occasionally.
     constexpr std::uint64_t kSampleInterval = 64;
     const std::uint64_t queued = steps % kSampleInterval == 0 ? host.node().counters().queued : 0;
     m_checker->onSample(m_truth, host.id(), {now, /*expired=*/true, host.nextDeadline, queued});

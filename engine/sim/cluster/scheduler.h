@@ -38,9 +38,9 @@ struct ScheduledEvent {
 
 /// The simulation's event queue. Events are ordered by time and then by insertion order, so runs
 /// are reproducible. The next few events are kept in a sorted array so that their targets can be
-/// prefetched. The rest are 32-byte values in a 4-ary heap, which has half the depth of a binary
-/// heap and fits the children in two cache lines. Events are never canceled; their handlers detect
-/// and ignore stale ones.
+/// prefetched. The other events are stored as 32-byte values in a 4-ary heap. Such a heap has half
+/// the depth of a binary heap, and the four children of an entry fit in two cache lines. Events are
+/// never canceled; their handlers detect and ignore stale ones.
 class Scheduler {
 public:
     /// Schedules an event and returns its sequence number.
@@ -52,7 +52,7 @@ public:
     /// Returns the earliest event. The queue must not be empty.
     const ScheduledEvent& first() const { return m_next[0]; }
     /// Returns up to kLookahead of the next events, in order. The result is empty only if the queue
-    /// is.
+    /// is empty.
     std::span<const ScheduledEvent> upcoming() const { return {m_next.data(), m_sortedCount}; }
     static constexpr std::size_t kLookahead = 8;
     /// Removes and returns the earliest event. The queue must not be empty.

@@ -35,8 +35,8 @@ public:
     std::uint64_t falseDeaths() const { return m_falseDeaths; }
     /// Returns the number of false deaths of hosts that no host or link fault has affected.
     std::uint64_t falseDeathsOfHealthy() const { return m_falseDeathsOfHealthy; }
-    /// Returns the number of false deaths that an observer declared itself instead of learning
-    /// through gossip.
+    /// Returns how often an observer declared a running host dead by itself, instead of learning of
+    /// the death through gossip.
     std::uint64_t directFalseDeaths() const { return m_directFalseDeaths; }
     std::uint64_t suspicions() const { return m_suspicions; }
     std::uint64_t refutations() const { return m_refutations; }

@@ -9,8 +9,8 @@ namespace swimscope::sim {
 
 namespace {
 
-/// A host is isolated if it has two-way connectivity with fewer than half of its peers. Large
-/// clusters are sampled.
+/// A host is isolated if it has two-way connectivity with fewer than half of its peers. In a large
+/// cluster, only a sample of the peers is checked.
 bool isIsolated(const LabWorld& world, HostId host) {
     constexpr std::size_t kMaxSamples = 128;
     const Network& network = world.network();

@@ -39,8 +39,8 @@ using Curve = std::vector<CurvePoint>;
 struct KillDetection {
     HostId host = kNoHost;
     base::Instant killed{};
-    /// Time from the kill to the first suspicion, the first declaration of death, and the latest
-    /// one so far.
+    /// Times from the kill until the first suspicion, until the first declaration of death, and
+    /// until the most recent declaration of death.
     std::optional<base::Duration> suspected;
     std::optional<base::Duration> firstDead;
     std::optional<base::Duration> lastDead;
@@ -80,8 +80,8 @@ struct LabComparison {
     std::size_t nodes = 0;
     /// Virtual time by which the variant lags behind the current run.
     base::Duration lag{};
-    /// Number of manual packet drops and delays that were not applied to the variant, because its
-    /// packets differ.
+    /// Number of packet drops and delays by the user that were not applied to the variant run,
+    /// because that run sends different packets.
     std::size_t skippedPacketActions = 0;
     /// Errors from actions that could not be applied to the variant.
     std::vector<base::Phrase> problems;

@@ -49,8 +49,8 @@ struct LabDissemination {
     std::uint64_t revision = 0;
     Mark mark;
     UpdateKind kind = UpdateKind::Text;
-    /// The node that the update is about (kNoHost for a user message), and the node where it
-    /// originated.
+    /// `subject` is the node that the update is about, or kNoHost for a user message. `origin` is
+    /// the node where the update originated.
     HostId subject = kNoHost;
     HostId origin = kNoHost;
     std::uint32_t incarnation = 0;
@@ -58,7 +58,7 @@ struct LabDissemination {
 
     /// Progress from 0 to 1 while searching for the start of the update; nullopt afterward.
     std::optional<double> searchProgress;
-    /// True if no trackable update starts at the mark on the current branch.
+    /// True if the current branch has no trackable update that starts at `mark`.
     bool notFound = false;
     /// True once the tracking time has expired.
     bool finished = false;
@@ -78,8 +78,8 @@ struct LabDissemination {
     std::optional<base::Duration> timeToHalf;
     std::optional<base::Duration> timeTo99Percent;
     std::optional<base::Duration> timeToAll;
-    /// Number of UDP packets that carried the update, including piggybacked on probes. Unset if
-    /// packets are encrypted.
+    /// Number of UDP packets that carried the update, including probes on which it was piggybacked.
+    /// Unset if packets are encrypted.
     std::optional<std::uint64_t> transmissions;
     SpreadTheory theory;
 };

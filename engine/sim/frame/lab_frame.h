@@ -42,12 +42,14 @@ struct LabNode {
     HostStatus truth = HostStatus::NotStarted;
     /// True for an external node, which the lab can observe and disconnect but not stop.
     bool external = false;
-    /// State reported by the viewpoint node, or nullopt if it does not list this node. In the
-    /// combined view, it is derived from `verdict`.
+    /// State of this node in the member list of the viewpoint node (the node whose view is
+    /// displayed), or nullopt if it is not listed there. In the combined view of all nodes, the
+    /// state is derived from `verdict`.
     std::optional<swim::State> reportedState;
     /// Verdict over the member views of all running nodes, computed as for a real cluster.
     diagnosis::NodeVerdict verdict;
-    /// Incarnation known to the viewpoint node. In the combined view, the node's own incarnation.
+    /// This node's incarnation as known to the viewpoint node. In the combined view, it is the
+    /// node's own incarnation.
     std::uint32_t incarnation = 0;
     /// The node's own health score and probe timers.
     std::uint32_t health = 0;
@@ -57,8 +59,8 @@ struct LabNode {
     HostId probeTarget = kNoHost;
     base::Instant probeDeadline{};
     LabKeys keys;
-    /// The viewpoint node's suspicion of this node. In the combined view, the suspicion that
-    /// expires first.
+    /// The viewpoint node's suspicion of this node. In the combined view, it is the suspicion of
+    /// this node that expires first.
     std::optional<LabSuspicion> suspicion;
     /// Number of nodes that report this node as suspect, dead or left, indexed by swim::State.
     std::array<std::uint32_t, 4> stateCounts{};
@@ -87,7 +89,7 @@ struct LabReportedState {
 struct LabExternalNodes {
     /// External nodes that were polled recently, with the time of each response.
     std::map<HostId, base::Instant> lastPolled;
-    /// The non-alive states that these nodes report, ordered by observer.
+    /// The suspect, dead and left states that the external nodes report, ordered by observer.
     std::vector<LabReportedState> reportedStates;
     /// Describes whether external nodes on different hosts can reach each other. Empty while
     /// unknown.
@@ -163,7 +165,7 @@ struct LabFrame {
     std::uint64_t falseDeaths = 0;
     std::uint64_t suspicions = 0;
     std::uint64_t refutations = 0;
-    /// Marks on the current branch, including those after the current position.
+    /// Timeline marks on the current branch, including those after the current position.
     std::shared_ptr<const std::vector<Mark>> marks;
     std::shared_ptr<const std::vector<LabBranch>> branches;
     std::shared_ptr<const LabInspection> inspection;
@@ -173,12 +175,12 @@ struct LabFrame {
     std::shared_ptr<const Script> script;
     /// True once the user has completed the script's final task.
     bool taskDone = false;
-    /// The default node options as script option names and values.
+    /// The default node options, as name-value pairs in script syntax.
     std::shared_ptr<const LabOptions> options;
     /// Both are null in a simulation, and are shared between frames while unchanged.
     std::shared_ptr<const LabJoinInfo> joinInfo;
     std::shared_ptr<const LabExternalNodes> externalNodes;
-    /// Each is null unless it was requested.
+    /// Each of these analyses is null unless it was requested.
     std::shared_ptr<const LabComparison> comparison;
     std::shared_ptr<const LabDissemination> dissemination;
     std::shared_ptr<const MessageTrace> trace;

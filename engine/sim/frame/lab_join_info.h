@@ -21,8 +21,8 @@ struct LabJoinInfo {
     /// Address of the lab's first node.
     base::Endpoint address;
     std::string label;
-    /// True if other hosts on the address's network can join. Otherwise only programs on this host
-    /// can.
+    /// True if other hosts on the same network as `address` can join. Otherwise only programs on
+    /// this host can join.
     bool openToNetwork = false;
     /// Empty if the lab requires an encryption key.
     std::vector<ExampleProgram> programs;

@@ -19,13 +19,15 @@ struct LabKeys {
     bool operator==(const LabKeys&) const = default;
 };
 
-/// Numbers keys from 1 in the order in which they appear in a cluster. Numbers are never reused and
-/// reveal nothing about the keys.
+/// Assigns a number to each gossip key, starting at 1, in the order in which the keys appear in a
+/// cluster. The numbers are never reused and reveal nothing about the keys.
 class KeyNumbers {
 public:
-    /// Returns the numbers of a keyring's keys. New keys are numbered in keyring order.
+    /// Returns the numbers of a keyring's keys. Keys that have no number yet are assigned one, in
+    /// keyring order.
     LabKeys assignNumbers(const wire::Keyring& ring);
-    /// Numbers the keys that only `other` has, in the same order.
+    /// Assigns numbers to the keys of `other` that have no number here yet, in the order in which
+    /// `other` stores them.
     void merge(const KeyNumbers& other);
 
 private:

@@ -10,7 +10,7 @@
 
 namespace swimscope::sim {
 
-/// Changes to the lab's network since the start of the run, which Heal would undo.
+/// Changes to the lab's network since the start of the run. A Heal action would undo them.
 struct LabLinks {
     struct Cut {
         HostId from = kNoHost;

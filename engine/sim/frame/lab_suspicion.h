@@ -14,7 +14,8 @@ struct LabSuspicion {
     std::uint32_t confirmations = 0;
     /// Number of confirmations that reduce the timeout to its minimum.
     std::uint32_t expected = 0;
-    /// The timeout with all expected confirmations, and with none.
+    /// `minTimeout` applies once all expected confirmations have arrived. `maxTimeout` applies
+    /// without any confirmation.
     base::Duration minTimeout{};
     base::Duration maxTimeout{};
 };

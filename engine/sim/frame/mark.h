@@ -17,13 +17,13 @@ enum class MarkKind : std::uint8_t {
     /// Any other fault, such as a pause, resume, delay or cut. The host is kNoHost if several are
     /// affected.
     OtherFault,
-    /// The first suspicion of a host that no node suspected before.
+    /// A node suspected the host, and no other node reported it as suspect or dead at that time.
     Suspected,
-    /// The first node cleared its suspicion of the host.
+    /// A node was the first to clear its suspicion of the host.
     Refuted,
-    /// The first node declared the host dead.
+    /// A node was the first to declare the host dead.
     Died,
-    /// The first node marked the host as left.
+    /// A node was the first to mark the host as left.
     Left,
     /// The user dropped or delayed a message.
     Message,
@@ -31,7 +31,7 @@ enum class MarkKind : std::uint8_t {
 
 struct Mark {
     base::Instant at{};
-    /// Number of events processed at that time.
+    /// Number of simulation events processed up to the time of the mark.
     std::uint64_t steps = 0;
     MarkKind kind = MarkKind::OtherFault;
     HostId host = kNoHost;

@@ -33,15 +33,17 @@ struct TraceUpdate {
 };
 
 struct TraceMessage {
-    /// 0 for a TCP segment or for a packet dropped at send time.
+    /// Serial number of the UDP packet. It is 0 for a TCP segment and for a packet dropped at send
+    /// time.
     std::uint64_t serial = 0;
     /// A ping or ack with piggybacked gossip counts as a ping or ack.
     MessageKind kind = MessageKind::Opaque;
     HostId from = kNoHost;
     HostId to = kNoHost;
     base::Instant sent{};
-    /// Arrival time, or the time of loss for a packet lost in flight. It is only the scheduled time
-    /// if it lies beyond the simulated part of the run. Unset for a packet dropped at send time.
+    /// Arrival time, or the time of loss for a packet lost in flight. If the run has not been
+    /// simulated that far, this is the scheduled arrival time. Unset for a packet dropped at send
+    /// time.
     std::optional<base::Instant> arrival;
     bool lost = false;
     std::uint32_t size = 0;

@@ -6,7 +6,8 @@
 namespace swimscope::sim {
 
 /// Properties of one direction of a link between two hosts. Probabilities range from 0 to 1. All
-/// properties apply to UDP. TCP retransmits, so loss only delays it.
+/// properties apply to UDP. On TCP, loss only causes a delay, because lost segments are
+/// retransmitted.
 struct Link {
     Latency latency =
         Latency::uniform(std::chrono::microseconds(200), std::chrono::milliseconds(1));

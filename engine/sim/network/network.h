@@ -32,8 +32,8 @@ public:
     const Link& link(HostId from, HostId to) const;
     const Link& defaultLink() const { return m_defaultLink; }
     void setDefaultLink(Link link) { m_defaultLink = link; }
-    /// Sets the link for all packets that the host sends or receives. If both hosts have one, the
-    /// slower link applies.
+    /// Sets the link for all packets that the host sends or receives. If both the sender and the
+    /// receiver have such a link, the slower one applies.
     void setHostLink(HostId host, Link link);
     /// Returns the link set with setHostLink(), or the default link.
     const Link& hostLink(HostId host) const {
@@ -63,8 +63,9 @@ public:
     using Pair = std::pair<HostId, HostId>;
     /// Returns the cut links as (from, to) pairs, not including partitions.
     const std::set<Pair>& cuts() const { return m_cuts; }
-    /// Returns the partition group of each host, by host index. Unlisted hosts and hosts beyond the
-    /// end are in group 0. Empty if there is no partition.
+    /// Returns the partition group of each host, by host index. A host is in group 0 if partition()
+    /// did not list it or if its index is beyond the end of the vector. Empty if there is no
+    /// partition.
     const std::vector<std::uint32_t>& groups() const { return m_groups; }
     /// Links set with setHostLink() and setPairLink().
     const std::map<HostId, Link>& hostLinks() const { return m_hostLinks; }
@@ -72,8 +73,8 @@ public:
 
     /// Returns true if there are no cuts, blocks or partitions.
     bool isFullyConnected() const { return m_groups.empty() && m_cuts.empty() && m_blocks.empty(); }
-    /// Returns whether traffic passes from one host to another. Attached machines can reach every
-    /// partition group.
+    /// Returns whether traffic passes from one host to another. Partitions do not affect attached
+    /// state machines, such as a poller.
     bool canReach(HostId from, HostId to) const {
         return (m_groups.empty() || isAttached(from) || isAttached(to) ||
                 groupOf(from) == groupOf(to)) &&

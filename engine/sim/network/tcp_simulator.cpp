@@ -290,8 +290,8 @@ void TcpSimulator::handleSegment(base::Instant now, std::uint32_t slot) {
         input.data = std::move(segment.data);
         m_handler.streamInput(end.host, std::move(input));
     }
-    // Decrement only now, so that a node closing the connection in its handler cannot free the slot
-    // while it is in use.
+    // Decrement the count only after the handler has returned. Otherwise a node that closes the
+    // connection in its handler could free the slot while it is still in use.
     --m_connections[index].scheduledEvents;
     releaseIfDone(index);
 }

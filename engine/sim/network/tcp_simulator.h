@@ -48,10 +48,10 @@ public:
 };
 
 /// Simulates TCP connections without modeling individual packets. A closed port refuses
-/// connections, and dialing across a cut retries until the timeout. Data arrives in order, so a
-/// lost segment delays the following ones. A cut stalls a connection until it is healed or the
-/// retries run out. Terminating a process resets its connections, as does writing to a closed end.
-/// The kernel of a paused process still accepts connections.
+/// connections. A connection attempt across a cut link is retried until it times out. Data arrives
+/// in order, so a lost segment delays the following ones. A cut stalls a connection until the link
+/// is restored or the retries run out. Terminating a process resets its connections. Writing to a
+/// closed end also resets the connection. The kernel of a paused process still accepts connections.
 class TcpSimulator {
 public:
     struct Totals {
@@ -164,8 +164,8 @@ private:
     Scheduler& m_scheduler;
     const Network& m_network;
     base::Random& m_random;
-    /// Separate generator for attached machines, so that they do not change the hosts' random
-    /// sequence.
+    /// Separate random generator for attached state machines, such as a poller, so that they do not
+    /// change the hosts' random sequence.
     base::Random m_attachedRandom{0x0075};
     StreamHandler& m_handler;
     std::vector<Connection> m_connections;

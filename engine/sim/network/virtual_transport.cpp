@@ -78,7 +78,8 @@ void VirtualTransport::schedulePacket(InFlightPacket packet) {
 
 std::optional<InFlightPacket> VirtualTransport::takeArrivedPacket(const ScheduledEvent& event) {
     const InFlightPacket& waiting = m_packets.at(event.index);
-    // A delayed packet leaves its original event behind, and the slot may since have been reused.
+    // The event may be stale. When a packet is delayed, its original arrival event stays scheduled.
+    // The packet's slot may also have been reused since then.
     if (static_cast<std::uint32_t>(waiting.serial) != event.detail ||
         waiting.arrival != m_clock.now()) {
         return std::nullopt;
@@ -142,7 +143,8 @@ bool VirtualTransport::checkCanSend(HostId from, const io::Action& action) {
         input.failure = error.kind;
         deliverLater(from, {}, std::move(input));
     } else if (datagram != nullptr && isAttached(from)) {
-        // Only attached machines handle UDP send errors; nodes ignore them.
+        // Only attached state machines, such as a poller, handle UDP send errors. Nodes ignore
+        // these errors.
         m_clock.at(m_clock.now(), [this, from, error, to = datagram->to] {
             m_handler.datagramFailed(from, to, error);
         });

@@ -76,8 +76,8 @@ private:
     VirtualClock& m_clock;
     const GroundTruth& m_truth;
     base::Random& m_random;
-    /// Separate generator for attached machines, so that they do not change the hosts' random
-    /// sequence.
+    /// Separate random generator for attached state machines, such as a poller, so that they do not
+    /// change the hosts' random sequence.
     base::Random m_attachedRandom{0x0d06};
     RunMonitor& m_monitor;
     TransportHandler& m_handler;

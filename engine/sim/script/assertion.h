@@ -14,13 +14,14 @@
 /// Assertions that a script can make about its run.
 namespace swimscope::sim {
 
-/// Asserts that every running host that is not leaving lists exactly those hosts, or the opposite
-/// if `expected` is false.
+/// Asserts that the cluster has converged: all hosts that are running and not leaving list exactly
+/// that set of hosts. If `expected` is false, asserts that the cluster has not converged.
 struct Converged {
     bool expected = true;
 };
-/// Asserts the state that the observers report for a host. Empty `observers` means all running
-/// hosts except `subject`. An empty `state` means not listed.
+/// Asserts that the observers report `subject` in the given state. If `observers` is empty, all
+/// running hosts except `subject` are checked. If `state` is unset, the observers must not list the
+/// subject.
 struct StateReported {
     HostId subject = kNoHost;
     std::optional<swim::State> state;
@@ -39,7 +40,8 @@ struct MetaKnown {
     std::string meta;
     std::vector<HostId> observers;
 };
-/// Assert an upper or lower bound on how often running hosts were declared dead.
+/// These two assertions set an upper and a lower bound on how often running hosts were declared
+/// dead.
 struct FalseDeathsAtMost {
     std::uint64_t count = 0;
 };

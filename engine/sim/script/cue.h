@@ -35,8 +35,8 @@ struct HighlightInformedCue {
 using Cue = std::variant<SelectNodeCue, ViewpointCue, ShowViewCue, SpeedCue, PauseCue,
                          HighlightInformedCue>;
 
-/// Fires the first time any node reports `host` in this state. Alive matches only after a
-/// suspicion.
+/// A condition that triggers a cue. It fires the first time any node reports `host` in the given
+/// state. The alive state matches only if it follows a suspicion.
 struct CueTrigger {
     HostId host = kNoHost;
     swim::State state = swim::State::Suspect;

@@ -233,7 +233,8 @@ private:
         }
     }
 
-    /// Parses a "when" line. The wait starts at the time of the nearest preceding timed line.
+    /// Parses a "when" line, which waits for a trigger. The wait starts at the time of the last
+    /// preceding line that specifies a time.
     void readWhen(const SourceLine& line, TokenReader& reader) {
         const CueTrigger trigger = readTrigger(reader);
         const auto cue = readCue(reader);
@@ -432,7 +433,7 @@ private:
     std::vector<SourceLine> m_lines;
     std::vector<std::pair<base::Duration, std::string>> m_addedHosts;
     std::size_t m_optionLine = 0;
-    /// Time of the most recent timed line.
+    /// Time of the most recently parsed line that specifies a time.
     base::Instant m_lastTime{};
     base::Phrase m_error;
 };

@@ -17,7 +17,7 @@ namespace swimscope::sim {
 /// The host names that a script may use.
 class HostNames {
 public:
-    /// Creates the default names, from "n-0001" up to `count`.
+    /// Creates `count` default names, starting with "n-0001".
     explicit HostNames(std::size_t count) : m_count(count) {}
     void add(const std::string& name, HostId id) { m_named[name] = id; }
     std::size_t count() const { return m_count; }
@@ -44,7 +44,7 @@ public:
     bool atEnd() const { return m_next >= m_tokens.size(); }
     /// Returns the number of unread tokens.
     std::size_t remaining() const { return m_tokens.size() - std::min(m_next, m_tokens.size()); }
-    /// Consumes the next token and returns true if it equals `expected`.
+    /// If the next token equals `expected`, consumes the token and returns true.
     bool take(std::string_view expected);
     std::string_view peek() const { return atEnd() ? std::string_view() : m_tokens[m_next]; }
     /// Consumes and returns the next token. `description` names the expected value in the error

@@ -22,7 +22,8 @@ public:
     /// Checks the final assertions. Call this when the run has ended.
     void finish();
 
-    /// Returns the failed assertions and faults, each as "line 12: ...".
+    /// Returns the assertions that failed and the faults that could not be applied, each as "line
+    /// 12: ...".
     const std::vector<base::Phrase>& failures() const { return m_failures; }
     std::size_t checkedCount() const { return m_checked; }
     /// Returns true if the scripted run has ended and all conditions of its task now hold.
@@ -34,7 +35,8 @@ private:
     bool usesHistory() const;
     void execute(const ScriptEntry& entry);
     void check(std::size_t line, const ScriptAssertion& assertion);
-    /// Checks that the correct choice's assertion holds and that no other choice's does.
+    /// Checks that the assertion of the correct choice holds and that the assertions of all other
+    /// choices fail.
     void checkPrediction(const Prediction& question);
 
     Cluster& m_cluster;

@@ -13,10 +13,10 @@ namespace {
 
 using diagnosis::CauseCode;
 
-/// One fault-free cluster is run for every this many incidents.
+/// Number of incidents that the study runs for each fault-free cluster.
 constexpr std::size_t kIncidentsPerQuiet = 10;
 
-/// Later codes describe endpoint check results, not cluster incidents.
+/// The cause codes after this one describe endpoint check results, not cluster incidents.
 constexpr CauseCode kLastClusterCause = CauseCode::Unreachable;
 
 std::vector<CauseCode> measurableCauses(const DiagnosisStudyOptions& options) {
@@ -86,7 +86,8 @@ void playQuiet(const Incident& incident, DiagnosisStudy& study) {
     }
 }
 
-/// Runs an incident, retrying with other seeds if it left no observable evidence.
+/// Runs an incident. If the incident leaves no observable evidence, it is repeated with other
+/// random seeds.
 IncidentResult playObservable(Incident incident) {
     constexpr std::uint64_t kOtherSeeds = 1'000'000;
     IncidentResult result = playIncident(incident);

@@ -52,7 +52,7 @@ struct DiagnosisStudy {
     struct Cause {
         diagnosis::CauseCode cause = diagnosis::CauseCode::Dead;
         DiagnosisScore score;
-        /// The finding most often ranked first when the true cause was not.
+        /// The finding that was most often ranked first instead of the true cause.
         std::string rankedFirstInstead;
         /// The first failed incident, for investigation.
         std::optional<Incident> failure;
@@ -63,11 +63,12 @@ struct DiagnosisStudy {
     std::vector<Cause> byCause;
     /// Causes that cannot be detected in this mode or that the simulator cannot inject.
     std::vector<diagnosis::CauseCode> notMeasured;
-    /// False findings above info severity in fault-free clusters, and the member-hours observed.
+    /// Results for fault-free clusters: the number of false findings above info severity, and the
+    /// observation time in hours multiplied by the number of members.
     std::size_t falseFindings = 0;
     double memberHours = 0;
     std::optional<Incident> quietFailure;
-    /// Incidents with harmful advice or a false report of health.
+    /// Incidents in which the diagnosis gave harmful advice or wrongly reported a healthy cluster.
     std::vector<Incident> criticalFailures;
 
     double falsePerThousandHours() const {
@@ -84,8 +85,9 @@ struct SymptomCounts {
     diagnosis::CauseCode cause = diagnosis::CauseCode::Dead;
     std::array<std::uint32_t, diagnosis::kSymptomKindCount> occurrences{};
 };
-/// Runs the training incidents (diagnosis::kTrainingRuns of them) for a cause that the simulator
-/// can inject, and counts the symptoms. Uses Observe mode, which reveals the most without joining.
+/// Runs diagnosis::kTrainingRuns training incidents for a cause and counts the symptoms. The
+/// simulator must be able to inject the cause. Uses Observe mode, which reveals the most without
+/// joining.
 SymptomCounts countSymptoms(diagnosis::CauseCode cause);
 
 }  // namespace swimscope::sim

@@ -257,7 +257,8 @@ void IncidentRunner::drawSeeds() {
     }
 }
 
-/// Schedules routine activity, such as joins, leaves and restarts, that is not an incident.
+/// Schedules routine activity that does not count as an incident, such as joins, leaves and
+/// restarts.
 void IncidentRunner::scheduleRoutineActivity() {
     std::uint64_t events = m_random.below(m_scenario == nullptr ? 7 : 3);
     for (; events > 0; --events) {

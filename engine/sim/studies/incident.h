@@ -22,8 +22,8 @@ struct Incident {
     std::optional<diagnosis::CauseCode> cause;
     std::uint64_t seed = 1;
     AccessMode mode = AccessMode::Observe;
-    /// True for a training run. It has no background activity, and its random seed, size and timing
-    /// differ from those of every scored incident.
+    /// True for a training run (see countSymptoms()). A training run has no background activity.
+    /// Its random seed, size and timing differ from those of every scored incident.
     bool training = false;
 
     /// Returns the cause code, such as "dead", or "quiet" if there is no cause.
@@ -48,7 +48,8 @@ struct IncidentResult {
     std::size_t falseFindings = 0;
     /// Number of findings that advised removing a live member.
     std::size_t harmful = 0;
-    /// Member-seconds that were scored, and how many of them had the correct verdict.
+    /// Scored time in seconds, summed over all members, and the part of that time in which the
+    /// verdict was correct.
     double seconds = 0;
     double correctSeconds = 0;
     double affectedSeconds = 0;

@@ -19,7 +19,8 @@ inline constexpr std::string_view kLocalNodeName = "swimscope";
 /// A condition that actually exists in the cluster during a time range.
 struct InjectedCondition {
     diagnosis::CauseCode cause = diagnosis::CauseCode::Dead;
-    /// A finding may name any of these nodes. If empty, any node is accepted.
+    /// The nodes responsible for the condition. A finding may name any of them. If the list is
+    /// empty, a finding may name any node.
     std::vector<std::string> culprits;
     base::Instant from{};
     std::optional<base::Instant> until;
@@ -44,7 +45,7 @@ public:
     void applyFault(const Fault& fault);
     /// Runs `callback` after `delay`.
     void schedule(base::Duration delay, std::function<void()> callback);
-    /// Returns the running hosts that are not reserved.
+    /// Returns the running hosts that have not been reserved with reserve() or pickHost().
     std::vector<HostId> availableHosts() const;
     /// Reserves and returns a random available host, or the last host if none is available.
     HostId pickHost();

@@ -82,7 +82,7 @@ bool IncidentOracle::isReportedAlive(HostId subject) const {
     });
 }
 
-/// Returns true if a running node recently did not list the host.
+/// Returns true if the host was recently missing from the member list of a running node.
 bool IncidentOracle::isMissing(const HostHistory& history) const {
     const std::string name = m_env.name(idOf(history));
     const auto running = m_env.runningHosts();
@@ -97,7 +97,8 @@ HostId IncidentOracle::idOf(const HostHistory& history) const {
     return static_cast<HostId>(&history - m_hosts.data() + 1);
 }
 
-/// Returns true if the host is affected and UDP was recently blocked between it and several peers.
+/// Returns true if the incident affects the host and UDP was recently blocked between the host and
+/// several peers.
 bool IncidentOracle::hasPacketLoss(const HostHistory& history) const {
     const HostId host = idOf(history);
     const auto partners = std::count_if(m_cut.begin(), m_cut.end(), [&](const auto& cut) {
@@ -205,7 +206,8 @@ bool IncidentOracle::isAccurateFor(CauseCode cause, const HostHistory& history) 
             return isRecent(history.isSuspected) || isMissing(history);
         case CauseCode::FalseSuspicions:
             return isRecent(history.lastFalseSuspicion);
-        // Secondary effects of a cause also count as true for the affected hosts.
+        // The following causes can be secondary effects of the injected cause. Such findings also
+        // count as correct for the affected hosts.
         case CauseCode::PacketLoss:
             return hasPacketLoss(history);
         case CauseCode::Isolated:
@@ -247,7 +249,7 @@ bool IncidentOracle::isAccurate(const diagnosis::Finding& finding) const {
     return !named.empty() && std::all_of(named.begin(), named.end(), [&](const std::string& name) {
         const HostHistory* history = find(name);
         if (history == nullptr) {
-            // The process now runs under a different name.
+            // No host has this name any more, because the process now runs under a different name.
             return m_observedNames.contains(name) &&
                    (finding.cause == CauseCode::Dead || finding.cause == CauseCode::Unreachable ||
                     finding.cause == CauseCode::Suspected);
@@ -264,7 +266,8 @@ bool IncidentOracle::isUnobservable() const {
         if (m_env.isAffected(host)) {
             affected.push_back(host);
         }
-        // Observing the local node reveals nothing about the other group.
+        // Exclude the local node, because observing it reveals nothing about the other partition
+        // group.
         if (std::find(side.begin(), side.end(), host) == side.end() &&
             m_env.name(host) != kLocalNodeName) {
             otherGroup.push_back(host);

@@ -16,8 +16,8 @@ namespace swimscope::sim {
 /// node events, and tick() must be called every second.
 class IncidentOracle {
 public:
-    /// `grace` allows for detection delay: a statement counts as true if it was true within that
-    /// time.
+    /// `grace` allows for detection delay. A finding or verdict counts as correct if it was true at
+    /// any time within the last `grace`.
     IncidentOracle(const IncidentEnvironment& env, AccessMode mode, base::Duration grace)
         : m_env(env), m_mode(mode), m_grace(grace) {}
 
@@ -43,7 +43,8 @@ public:
 
 private:
     enum class ActualState : std::uint8_t {
-        NotCounted,  ///< Never started, renamed, or still running after a leave.
+        /// The host never started, was renamed, or is still running after a leave.
+        NotCounted,
         Alive,
         Unresponsive,
         Dead,
@@ -59,8 +60,9 @@ private:
         base::Instant lastUnreachable{};
         base::Instant lastDead{};
         base::Instant isSuspected{};
-        /// The last time at which a majority did not report this affected host as alive, whether
-        /// that is still the case, and how often it has started.
+        /// These fields track periods in which the incident affects this host and a majority of the
+        /// nodes does not report it as alive. They store the last time at which that was true,
+        /// whether it is still true, and the number of such periods.
         base::Instant isDownForMajority{};
         bool isMajorityDown = false;
         std::size_t downCount = 0;
@@ -95,7 +97,8 @@ private:
     AccessMode m_mode;
     base::Duration m_grace;
     std::vector<HostHistory> m_hosts;
-    /// Host pairs with UDP blocked in at least one direction, and the last time it was blocked.
+    /// Host pairs between which UDP was blocked in at least one direction, each with the last time
+    /// at which the block was in effect.
     std::map<std::pair<HostId, HostId>, base::Instant> m_cut;
     std::set<std::string> m_observedNames;
 };

@@ -35,8 +35,9 @@ void pauseNode(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::Hung, {target});
 }
 
-/// Partitions the cluster with at least two reserved hosts in each group, because a single host
-/// would count as isolated. The local node stays in the remaining group.
+/// Splits the cluster into two groups and reserves at least two hosts in each, because a group with
+/// a single host would be diagnosed as an isolated node. The local node stays with the hosts that
+/// are not split off.
 void partitionCluster(IncidentEnvironment& env) {
     std::vector<HostId> hosts = env.runningHosts();
     std::erase(hosts, env.cluster().find(std::string(kLocalNodeName)));
@@ -92,7 +93,7 @@ void startFlapping(IncidentEnvironment& env) {
 void addPacketLoss(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
-    // TCP still gets through.
+    // The loss affects UDP. TCP traffic still gets through.
     env.applyFault(SetLoss{{target, kNoHost}, 0.25 + 0.15 * env.random().unit()});
     env.beginCondition(CauseCode::PacketLoss, {target});
 }
@@ -290,7 +291,7 @@ void crashLoop(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
     crash(env, target, 1);
-    // Any of the node's names is accepted.
+    // No culprit is recorded, because a finding may use any of the node's names.
     env.beginCondition(CauseCode::CrashLoop, {});
 }
 
@@ -388,8 +389,8 @@ void formTwoClusters(IncidentEnvironment& env) {
         second.push_back(id);
     }
     env.seeds = {env.cluster().host(1).address().toString()};
-    // Keep three nodes in each group, the minimum for a cluster. Two could have been started
-    // manually.
+    // Keep three nodes in each group, the minimum that counts as a cluster. A group of only two
+    // nodes could have been started manually.
     for (HostId nth = 0; nth < 3; ++nth) {
         env.reserve(1 + nth);
         env.reserve(second.back() - nth);
@@ -446,17 +447,19 @@ void enableLocalFirewall(IncidentEnvironment& env) {
 struct EquivalentCause {
     CauseCode actual;
     CauseCode diagnosed;
-    /// The highest mode in which the two causes are indistinguishable.
+    /// The most intrusive access mode in which the two causes are indistinguishable.
     AccessMode maxMode;
 };
 /// Pairs of causes that cannot be distinguished from the available data.
 constexpr EquivalentCause kEquivalents[] = {
-    // Both accept a TCP connection and never reply. Only a UDP ping distinguishes them.
+    // In both cases the node accepts a TCP connection and never replies. Only a UDP ping
+    // distinguishes the two causes.
     {CauseCode::GossipStalled, CauseCode::Hung, AccessMode::ObserveTcp},
     // The node suspects its peers because their UDP packets do not reach it, so both codes describe
     // the same fault.
     {CauseCode::FalseSuspicions, CauseCode::UdpBlocked, AccessMode::Join},
-    // Eventually its peers mark the node dead as well, and it stops receiving gossip.
+    // A node that raises false suspicions is eventually marked dead by its peers and then stops
+    // receiving gossip.
     {CauseCode::FalseSuspicions, CauseCode::Isolated, AccessMode::ObserveTcp},
     {CauseCode::FalseSuspicions, CauseCode::Flapping, AccessMode::ObserveTcp},
 };

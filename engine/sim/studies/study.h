@@ -54,16 +54,18 @@ struct StudyOptions {
     bool quick = false;
 };
 
-/// Reproduces SWIM (DSN 2002) for 8 to 1,024 members. Measures the time to first detection,
-/// compared with e/(e-1) periods and the round-robin bound, and the messages per member and period.
+/// Reproduces the experiments of the SWIM paper (DSN 2002) for 8 to 1,024 members. Measures the
+/// time to first detection and compares it with e/(e-1) protocol periods and with the round-robin
+/// bound. Also measures the number of messages per member and period.
 StudyResult runSwimStudy(const StudyOptions& options, const StudyProgress& progress);
 
 /// Compares gossip dissemination with the theoretical formula for 32 to 4,096 members and 0 to 30%
 /// packet loss, and measures the effect of the retransmit limit.
 StudyResult runDisseminationStudy(const StudyOptions& options, const StudyProgress& progress);
 
-/// Reproduces Lifeguard (arXiv 1707.00788). Measures false positives and detection latency with
-/// slow members for plain SWIM, each Lifeguard component alone, and all components together.
+/// Reproduces the experiments of the Lifeguard paper (arXiv 1707.00788). Measures false positives
+/// and detection latency in a cluster with slow members. Compares plain SWIM, each Lifeguard
+/// component alone, and all components together.
 StudyResult runLifeguardStudy(const StudyOptions& options, const StudyProgress& progress);
 
 /// Returns the given quantile (0 to 1) of `values`, or 0 if there are none.

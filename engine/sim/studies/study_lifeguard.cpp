@@ -126,7 +126,8 @@ void accumulate(SlowRun& sum, const SlowRun& item) {
     sum.lastSeconds.insert(sum.lastSeconds.end(), item.lastSeconds.begin(), item.lastSeconds.end());
 }
 
-/// Settings in which members block and resume repeatedly, like an overloaded host.
+/// Returns the experiment settings in which members block and resume repeatedly, like an overloaded
+/// host.
 std::vector<SlowSetting> intervalSettings(bool quick) {
     if (quick) {
         return {{32, 2, 16s, 1ms, 60s}, {32, 4, 16s, 1ms, 60s}, {32, 8, 16s, 1ms, 60s}};
@@ -143,7 +144,8 @@ std::vector<SlowSetting> intervalSettings(bool quick) {
     return settings;
 }
 
-/// Settings in which members block once, for longer than the maximum suspicion timeout.
+/// Returns the experiment settings in which members block once, for longer than the maximum
+/// suspicion timeout.
 std::vector<SlowSetting> thresholdSettings(bool quick) {
     if (quick) {
         return {{32, 4, 60s, 1h, 60s}};

@@ -14,8 +14,9 @@ void BranchFollower::restart(const Timeline& timeline) {
     m_run = std::make_unique<Execution>(timeline.script(), m_actions);
 }
 
-/// Returns true if the branch has exactly the same actions up to the current position. An action at
-/// that position may still be pending.
+/// Returns true if the branch contains exactly the actions that have been replayed up to the
+/// current position. The branch may have a further action at that exact position that has not been
+/// applied yet.
 bool BranchFollower::isConsistentWith(const Branch& branch) const {
     const auto& branchActions = branch.actions;
     const auto done = static_cast<std::ptrdiff_t>(m_appliedCount);

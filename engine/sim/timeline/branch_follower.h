@@ -10,14 +10,15 @@
 
 namespace swimscope::sim {
 
-/// Replays the current branch of a timeline in a second run, up to the branch's known end, for
-/// analyses that need more detail than the timeline records. Single-threaded; uses no system clock.
+/// Replays the current branch of a timeline in a second run, for analyses that need more detail
+/// than the timeline records. The replay stops at the furthest position that has been simulated on
+/// the branch. Single-threaded; uses no system clock.
 class BranchFollower {
 public:
     /// Starts a new run at the beginning of the current branch. Listeners of the previous run are
     /// detached.
     void restart(const Timeline& timeline);
-    /// Updates the known end of the branch. Returns false if the part already replayed is not on
+    /// Updates knownEnd() from the timeline. Returns false if the part already replayed is not on
     /// the current branch, in which case restart() is required.
     bool sync(const Timeline& timeline);
     /// Destroys the run when it is no longer needed. sync() can still check whether the replayed
@@ -26,7 +27,7 @@ public:
 
     /// Returns the run, or null before the first restart() and after releaseRun().
     Execution* run() { return m_run.get(); }
-    /// Advances the run and returns true if the goal was reached. A run must exist.
+    /// Advances the run and returns true if the goal was reached. run() must not be null.
     bool advance(const RunGoal& goal, std::uint64_t budget);
     /// Returns the current position, or the last one if the run was released.
     const RunPosition& position() const { return m_position; }

@@ -90,7 +90,8 @@ bool DisseminationRun::advance(std::uint64_t budget) {
         const bool reached = m_follower.advance(RunGoal::at(m_follower.knownEnd()), 1);
         afterEvent();
         if (reached) {
-            // The mark may be on another branch, beyond the end of this one.
+            // The update may not have been found, because its mark can belong to another branch and
+            // lie beyond the end of this branch.
             m_snapshot.notFound = !m_tracker->found();
             return true;
         }

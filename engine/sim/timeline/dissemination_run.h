@@ -19,7 +19,8 @@ class DisseminationRun {
 public:
     DisseminationRun(const Timeline& timeline, const Mark& mark);
 
-    /// Updates the known end of the branch, and restarts if the branch has diverged.
+    /// Updates how far the timeline's current branch has been simulated. Restarts the replay if the
+    /// part already replayed is not on that branch.
     void sync(const Timeline& timeline);
     /// Processes up to `budget` events. Returns true if there is currently nothing left to do.
     bool advance(std::uint64_t budget);
@@ -32,7 +33,7 @@ private:
     base::Duration horizon() const;
 
     Mark m_mark;
-    /// Declared first so that it outlives the run it listens to.
+    /// Declared before m_follower so that the tracker outlives the run that it listens to.
     std::unique_ptr<DisseminationTracker> m_tracker;
     BranchFollower m_follower;
     LabDissemination m_snapshot;

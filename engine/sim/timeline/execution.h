@@ -18,9 +18,9 @@
 
 namespace swimscope::sim {
 
-/// The point at which a run stops: a time or a step count, whichever is reached first. With a time,
-/// actions at exactly that position are applied too. With only a step count, actions after that
-/// step stay pending.
+/// The point at which a run stops: a time or a step count, whichever is reached first. If the goal
+/// has a time, actions recorded exactly at the stopping position are applied before the run stops.
+/// If the goal has only a step count, actions recorded after the last step are not applied yet.
 struct RunGoal {
     base::Instant until = base::Instant::max();
     std::uint64_t steps = UINT64_MAX;
@@ -54,7 +54,8 @@ public:
     /// is changed.
     base::Status applyAction(const LabAction& action);
 
-    /// Replaces the pending actions. Actions that were already applied are unchanged.
+    /// Replaces the actions that have not been applied yet. Actions that were already applied are
+    /// unchanged.
     void setActions(const std::vector<RecordedAction>& actions);
     /// All actions of the run, and the number applied so far.
     const std::vector<RecordedAction>& actions() const { return m_actions; }

@@ -26,8 +26,8 @@ struct DelayMessage {
 
 using LabAction = std::variant<Fault, DropMessage, DelayMessage>;
 
-/// A position in a run: the number of events processed and the virtual time, which may be later
-/// than the last event.
+/// A position in a run, given as the number of processed events and the virtual time. The time may
+/// be later than that of the last event.
 struct RunPosition {
     std::uint64_t steps = 0;
     base::Instant at{};

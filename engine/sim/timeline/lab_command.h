@@ -25,8 +25,9 @@ struct StepPlayback {
 struct SetSpeed {
     double factor = 1;
 };
-/// Pauses and seeks forward or backward to a time on a branch (kNoBranch means the current one).
-/// Earlier events are not emitted again; a resync reports the state at the target.
+/// Pauses playback and seeks forward or backward to a time on a branch (kNoBranch means the current
+/// one). Events before the target time are not emitted again. Instead, a resync reports the full
+/// state at that time.
 struct SeekTime {
     base::Instant to{};
     BranchId branch = kNoBranch;
@@ -36,13 +37,14 @@ struct SeekSteps {
     std::uint64_t steps = 0;
 };
 struct CancelSeek {};
-/// Applies a lab action. If the current branch already extends past this position, a new branch is
-/// created.
+/// Applies a lab action at the current position. If the current branch already extends past that
+/// position, a new branch is created.
 struct ApplyAction {
     LabAction action;
 };
 /// Selects the node whose events are emitted, as if it were the local node (observer 0). With
-/// kNoHost, all nodes' events are emitted under their own IDs. A resync follows.
+/// kNoHost, all nodes' events are emitted under their own IDs. A resync then reports the full state
+/// from the new viewpoint.
 struct SetViewpoint {
     HostId host = kNoHost;
 };
@@ -56,8 +58,8 @@ struct RenameBranch {
 };
 struct UndoAction {};
 struct RedoAction {};
-/// Includes a packet's decoded content in each frame until another is selected. Serial 0 clears the
-/// selection.
+/// Includes the decoded content of a packet in each frame until another packet is selected. Serial
+/// number 0 clears the selection.
 struct InspectPacket {
     std::uint64_t serial = 0;
 };
@@ -71,12 +73,14 @@ struct CompareWith {
     std::map<std::string, std::string> options;
 };
 struct StopComparing {};
-/// Tracks the spread of the update that started at a mark on the current branch: a state change,
-/// broadcast or metadata update. Replaces the previously tracked update.
+/// Tracks the spread of the update that started at a timeline mark on the current branch. The
+/// update may be a state change, a broadcast or a metadata update. It replaces the previously
+/// tracked update.
 struct TrackDissemination {
     Mark mark;
 };
-/// Broadcasts a user message from a node, recorded as a lab action, and tracks its spread.
+/// Broadcasts a user message from a node and tracks its spread. The broadcast is recorded as a lab
+/// action.
 struct StartBroadcast {
     HostId host = kNoHost;
 };

@@ -32,8 +32,9 @@ struct Branch {
 };
 
 /// A seekable run and all of its branches. Seeking backward replays from the start, so a position
-/// on a branch always has the same trace hash. An action applied before the end of a branch creates
-/// a new branch, while one applied at the end extends it. Single-threaded; uses no system clock.
+/// on a branch always has the same trace hash. Applying an action before the end of a branch
+/// creates a new branch. Applying an action at the end extends the branch. Single-threaded; uses no
+/// system clock.
 class Timeline {
 public:
     explicit Timeline(std::shared_ptr<const Script> script,
@@ -62,13 +63,15 @@ public:
     bool advanceSeek(std::uint64_t budget);
     /// Returns the progress of the seek, from 0 to 1.
     double seekProgress() const;
-    /// Cancels the seek. A forward seek stays at the position it has reached; any other seek leaves
-    /// the position unchanged.
+    /// Cancels the seek. If the seek was advancing the current run, the run stays at the position
+    /// that it has reached. If the seek was replaying from the start, the current position is
+    /// unchanged.
     void cancelSeek();
 
     /// Applies an action at the current position. On error, the run is unchanged.
     base::Status applyAction(const LabAction& action);
-    /// Starts seeking to the position of the last action, on a branch without that action.
+    /// Undoes the last action. Starts seeking to the position of that action on a branch that does
+    /// not contain it.
     base::Status undo();
     /// Starts seeking to just after the most recently undone action.
     base::Status redo();

@@ -22,7 +22,8 @@ public:
 
     /// Changes the window or the subject.
     void setWindow(const Timeline& timeline, const TraceWindow& window);
-    /// Updates the known end of the branch, and restarts if the branch has diverged.
+    /// Updates how far the timeline's current branch has been simulated. Restarts the replay if the
+    /// part already replayed is not on that branch.
     void sync(const Timeline& timeline);
     /// Processes up to `budget` events. Returns true if there is currently nothing left to do.
     bool advance(std::uint64_t budget);
@@ -38,7 +39,7 @@ private:
     RunGoal goal() const;
 
     TraceWindow m_window;
-    /// Declared first so that it outlives the run it listens to.
+    /// Declared before m_follower so that the collector outlives the run that it listens to.
     std::unique_ptr<TraceCollector> m_collector;
     BranchFollower m_follower;
     bool m_done = false;

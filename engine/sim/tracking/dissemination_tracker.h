@@ -14,7 +14,7 @@ namespace swimscope::sim {
 /// Finds the update that starts at a timeline mark and tracks which nodes have received it. State
 /// updates are looked up in the member lists, because a node that never suspected the member emits
 /// no event for a refutation. User messages are tracked through events. Kept as one class because
-/// the set of informed nodes depends on all sent and lost packets and all faults.
+/// the set of informed nodes depends on every sent packet, every lost packet and every fault.
 class DisseminationTracker final : public RunListener {
 public:
     DisseminationTracker(const Cluster& cluster, const Mark& mark);
@@ -30,7 +30,7 @@ public:
     const std::string& text() const { return m_text; }
     base::Instant startedAt() const { return m_startedAt; }
 
-    /// Returns one sample per change in coverage.
+    /// Returns one sample for each change in the number of informed or running nodes.
     const std::vector<CoverageSample>& samples() const { return m_samples; }
     /// Returns the hosts that had the update at the last count. Safe to call after the cluster is
     /// destroyed.

@@ -30,7 +30,8 @@ struct Explainer {
         return name.empty() ? address.toString() : name;
     }
 
-    /// Describes when a new suspicion expires, and how much sooner it would with confirmations.
+    /// Describes when a new suspicion expires, and how much sooner it would expire with
+    /// confirmations.
     Phrase describeTimeout(base::Instant deadline) const {
         const swim::Options& options = context.options;
         const std::uint32_t confirmations =

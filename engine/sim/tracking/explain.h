@@ -11,8 +11,8 @@
 #include "engine/swim/event.h"
 #include "engine/swim/options.h"
 
-/// Explains node events using only their data: the protocol rule that applied, its inputs, and what
-/// happens next.
+/// Explains node events using only the data in each event. An explanation gives the protocol rule
+/// that applied, the inputs of the rule, and what happens next.
 namespace swimscope::sim {
 
 /// The SWIM, Lifeguard and memberlist rules that lessons refer to.

@@ -39,13 +39,14 @@ public:
     const StateTally& stateTally() const { return m_stateTally; }
     const KindCounts& counts() const { return m_counts; }
     const RecentDecisions& decisions() const { return m_decisions; }
-    /// Returns the numbering of all initial keys and all keys added by faults.
+    /// Returns the numbers that identify the gossip keys. They cover the initial keys and all keys
+    /// added later by faults.
     const KeyNumbers& keys() const { return m_keys; }
 
     void handleEvent(HostId observer, const swim::Event& event);
     void handleFault(const Fault& fault);
-    /// Records that a lab host or external node has started. If it is new, the running nodes do not
-    /// list it yet.
+    /// Records that a lab host or external node has started. A newly added host is also recorded as
+    /// not yet listed by the running nodes.
     void handleHostStarted(HostId newcomer);
     /// Adds a mark for a message that the user dropped or delayed.
     void markPacketAction() { addMark(MarkKind::Message, kNoHost); }
@@ -54,7 +55,8 @@ public:
 
 private:
     void recordState(HostId observer, const swim::Member& member, swim::State state);
-    /// Adds a mark if this is the first report of the state. Call this before updating the tally.
+    /// Adds a timeline mark if `observer` is the first node to report `subject` in this state. Call
+    /// this before updating m_stateTally.
     void markStateChange(HostId observer, HostId subject, swim::State state);
     void addMark(MarkKind kind, HostId host, HostId observer = kNoHost);
 

@@ -51,7 +51,8 @@ public:
     /// The more hosts there are, the fewer decisions are stored per node.
     explicit RecentDecisions(std::size_t hosts);
 
-    /// Numbers and stores a decision. Events that are not decisions are ignored.
+    /// Assigns a sequence number to a decision and stores it. Events that are not decisions are
+    /// ignored.
     void keep(Decision decision);
     /// Returns the decisions of one node, or of all nodes for kNoHost, oldest first.
     std::vector<Decision> forObserver(HostId observer) const;

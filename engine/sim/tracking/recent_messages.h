@@ -13,8 +13,8 @@
 namespace swimscope::sim {
 
 struct LabMessage {
-    /// 0 for messages that cannot be dropped or delayed: TCP segments and packets dropped at send
-    /// time.
+    /// Serial number of the UDP packet. It is 0 for messages that the user cannot drop or delay:
+    /// TCP segments and packets already dropped at send time.
     std::uint64_t serial = 0;
     MessageKind kind = MessageKind::Opaque;
     HostId from = kNoHost;

@@ -34,8 +34,8 @@ public:
     void onMessageSent(const MessageView& message) override;
     void onMessageLost(const MessageView& message) override;
     void onFaultApplied(base::Instant now, const Fault& fault) override;
-    /// Marks a manual packet drop or delay. Faults are recorded through the listener interface
-    /// instead.
+    /// Adds a timeline mark if the user dropped or delayed a packet. Faults are recorded through
+    /// the listener interface instead.
     void recordAction(const LabAction& action);
 
 private:

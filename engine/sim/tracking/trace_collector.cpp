@@ -79,8 +79,8 @@ bool isSameState(const TraceStateChange& first, const TraceStateChange& other) {
     return first.state == other.state && first.incarnation == other.incarnation;
 }
 
-/// Returns the time-ordered entries within the window, preceded by each host's entry as of the
-/// window's start.
+/// Returns the entries within the time window, ordered by time. The result begins with the entry
+/// that was current for each host at the start of the window.
 template <typename Entry, typename HostOf>
 std::vector<Entry> sliceWindow(const std::vector<Entry>& all, base::Instant from,
                                base::Instant until, HostOf hostOf) {

@@ -50,11 +50,11 @@ void BroadcastBucket::addRun(std::size_t length, std::span<const Item> items) {
     }
     std::deque<Item>& bin = findOrCreateBin(length)->items;
     m_size += items.size();
-    // The fast paths need strictly descending IDs, because the order of equal IDs depends on
-    // insertion order.
+    // The fast paths below require strictly descending IDs, because items with equal IDs must be
+    // ordered by insertion.
     const auto notDescending = [](const Item& a, const Item& b) { return a.id <= b.id; };
     if (std::adjacent_find(items.begin(), items.end(), notDescending) == items.end()) {
-        // Append the items that are newer than the whole bin, oldest first.
+        // Append the items that are newer than every item in the bin, oldest first.
         std::size_t above = 0;
         while (above < items.size() && (bin.empty() || items[above].id > bin.back().id)) {
             ++above;
@@ -63,8 +63,8 @@ void BroadcastBucket::addRun(std::size_t length, std::span<const Item> items) {
             bin.push_back(items[i - 1]);
         }
         items = items.subspan(above);
-        // If newer items were requeued earlier in this round, the remaining ones all belong at the
-        // front.
+        // The remaining items may all be older than every item in the bin, so that they belong at
+        // the front. This happens if newer items were requeued earlier in this round.
         if (!items.empty() && items.front().id < bin.front().id) {
             for (const Item& item : items) {
                 bin.push_front(item);

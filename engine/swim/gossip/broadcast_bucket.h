@@ -10,13 +10,13 @@
 namespace swimscope::swim {
 
 /// The entries of a broadcast queue that have the same transmit count, ordered longest first and
-/// then newest first. Entries are grouped into one bin per length, sorted by ID. New entries have
-/// the highest ID and requeued entries arrive in descending order, so both are added and taken at
-/// the ends of a bin in constant time.
+/// then newest first. The bucket has one bin for each message length, and each bin is sorted by
+/// entry ID. New entries have the highest ID, and requeued entries arrive in descending ID order.
+/// Entries can therefore be added and taken at the ends of a bin in constant time.
 class BroadcastBucket {
 public:
-    /// IDs wrap after 10^12 entries if the queue never becomes empty. The newest entries are then
-    /// treated as the oldest once.
+    /// IDs wrap around after 10^12 entries if the queue never becomes empty. At the wraparound, the
+    /// newest entries are temporarily treated as the oldest.
     static constexpr int kIdBits = 40;
     static constexpr std::uint32_t kMaxSlots = (1u << (64 - kIdBits)) - 1;
     struct Item {
@@ -33,17 +33,18 @@ public:
     void add(std::size_t length, Item item);
     /// Removes an item, which must be present.
     void remove(std::size_t length, Item item);
-    /// Adds items given in descending ID order. Equivalent to repeated add(), but faster if they
-    /// end up adjacent.
+    /// Adds items given in descending ID order. Equivalent to calling add() for each item, but
+    /// faster if the items end up next to each other in their bin.
     void addRun(std::size_t length, std::span<const Item> items);
 
     struct Run {
         std::size_t length = 0;
-        /// 0 if no entry fits.
+        /// Number of entries taken; 0 if no entry fits.
         std::size_t count = 0;
     };
-    /// Moves the next entries to transmit into `out`. Takes at most `max` entries of a single
-    /// length, as many as fit in `space` bytes with `overhead` bytes each.
+    /// Moves the next entries to transmit into `out`. All of them have the same length. Takes as
+    /// many as fit in `space` bytes, counting `overhead` extra bytes for each, but no more than
+    /// `max`.
     Run takeRun(std::size_t space, std::size_t overhead, std::size_t max, std::vector<Item>& out);
     /// Returns the slot of the entry that would be transmitted last. The bucket must not be empty.
     std::uint32_t last() const;

@@ -11,7 +11,7 @@ namespace swimscope::swim {
 
 namespace {
 
-/// A run of entries taken from one bucket, to be requeued in the next bucket.
+/// A sequence of entries that were taken from one bucket and will be requeued in the next bucket.
 struct TakenRun {
     std::size_t transmits = 0;
     std::size_t length = 0;
@@ -108,7 +108,8 @@ void BroadcastQueue::subtractTotals(std::size_t entries, std::size_t bytes) {
     m_bytes -= bytes;
     m_size -= entries;
     if (m_size == 0) {
-        // Restart IDs whenever the queue is empty, even briefly inside takeForTransmit().
+        // Restart the ID sequence whenever the queue is empty, even if it is only briefly empty
+        // inside takeForTransmit().
         m_lastId = 0;
     }
 }
@@ -280,7 +281,8 @@ void BroadcastQueue::prune(std::size_t max, std::size_t maxBytes) {
 }
 
 void BroadcastQueue::prefetch() const {
-    // A transmission rarely touches more buckets, including the one it requeues into.
+    // Number of buckets to prefetch. A transmission rarely accesses more, even counting the bucket
+    // that receives the requeued entries.
     constexpr std::size_t kBuckets = 6;
     const std::size_t end = std::min(m_firstBucket + kBuckets, m_buckets.size());
     for (std::size_t i = m_firstBucket; i < end; ++i) {

@@ -35,8 +35,8 @@ public:
         bool replaced = false;
     };
 
-    /// Identifies the node that a broadcast is about, where memberlist uses a name. Must be less
-    /// than kNoSubject.
+    /// ID of the node that a broadcast is about. memberlist uses the node name for this purpose.
+    /// The ID must be less than kNoSubject.
     using Subject = std::uint32_t;
     /// Subject of a unique broadcast, which never replaces another and is never replaced.
     static constexpr Subject kNoSubject = BroadcastBucket::kMaxSlots;
@@ -58,13 +58,14 @@ public:
 
     /// Returns true if the new broadcast supersedes the `older` one.
     using Invalidates = std::function<bool(base::BytesView older)>;
-    /// Queues a plain broadcast and drops the older plain broadcasts for which `invalidates`
-    /// returns true. Named and unique broadcasts are not affected. The predicate may be empty.
+    /// Queues a plain broadcast, which has no subject and supersedes others through a predicate.
+    /// Drops the older plain broadcasts for which `invalidates` returns true. Broadcasts with a
+    /// subject and unique broadcasts are not affected. The predicate may be empty.
     void queuePlain(SharedBytes bytes, const Invalidates& invalidates, Ticket ticket = 0);
 
     /// Appends up to `maxCount` messages that fit in `limit` bytes, counting `overhead` bytes for
-    /// each. Increments their transmit counts and finishes those that reach `transmitLimit`. The
-    /// views are valid until the queue is next modified.
+    /// each. Increments their transmit counts and removes the entries that reach `transmitLimit`.
+    /// The appended views are valid until the queue is next modified.
     void takeForTransmit(std::size_t overhead, std::size_t limit, std::uint32_t transmitLimit,
                          std::size_t maxCount, std::vector<base::BytesView>& out);
 
@@ -105,7 +106,8 @@ private:
     std::uint32_t allocate(Entry entry);
     void setMessage(std::uint32_t slot, SharedBytes bytes, std::size_t length, Ticket ticket);
     std::size_t messageLength(std::uint32_t slot) const { return m_states[slot].length; }
-    /// Encodes a lazy entry, replacing the contents of `out`.
+    /// Encodes the message of an entry that was queued with queueLazy(), replacing the contents of
+    /// `out`.
     void encodeEntry(std::uint32_t slot, base::Bytes& out) const;
     void drop(std::uint32_t slot);
     void insert(std::uint32_t slot);
@@ -135,7 +137,8 @@ private:
     /// Maps a subject to its slot plus one, or to 0 if nothing is queued for it.
     std::vector<std::uint32_t> m_bySubject;
     std::size_t m_size = 0;
-    /// Number of plain entries, used to skip the invalidation scan when there are none.
+    /// Number of entries queued with queuePlain(). If there are none, the invalidation scan is
+    /// skipped.
     std::size_t m_plainEntries = 0;
     std::size_t m_bytes = 0;
     /// Upper bound on the length of any entry.

@@ -34,7 +34,8 @@ base::Phrase describeCoverage(const BroadcastCoverage& coverage) {
                : base::phrase("sent to {0} of {1} other members", coverage.sentTo, coverage.peers);
 }
 
-/// Appends to `sent` whether the recipients relay the broadcast to the remaining members.
+/// Returns the text `sent`, extended by a statement of whether the recipients relay the broadcast
+/// to the remaining members.
 base::Phrase describeRelaying(const base::Phrase& sent, RelayedBy relayedBy) {
     switch (relayedBy) {
         case RelayedBy::None:

@@ -55,8 +55,9 @@ SharedBytes Gossip::aliveMessage(Slot row) const {
 }
 
 void Gossip::broadcastAlive(Slot row, Ticket ticket) {
-    // Encode eagerly for the local node, whose row changes on refutation without replacing this
-    // broadcast, and for shared pools, which cache the message.
+    // Encode the message immediately in two cases. The local node's row changes on a refutation,
+    // which does not replace this broadcast, so the message cannot be encoded later. With shared
+    // pools, the encoded message is cached anyway.
     if (row == m_core.self || m_core.table.pools()->aliveCache.isEnabled()) {
         return broadcast(subjectForRow(row), aliveMessage(row), ticket);
     }

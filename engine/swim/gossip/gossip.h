@@ -33,8 +33,8 @@ public:
 
     /// Chooses a random phase for the gossip rounds.
     void start();
-    /// Called after every input. Reports ticket updates and schedules a round if broadcasts are
-    /// pending.
+    /// Called after every input. Reports the progress of tracked broadcasts, and schedules a gossip
+    /// round if broadcasts are waiting to be sent.
     void afterInput();
     /// Runs the gossip round if it is due.
     void expire();
@@ -76,8 +76,8 @@ private:
     static Slot rowForSubject(Subject subject) { return subject - 1; }
     void writeAlive(Slot row, base::Bytes& out) const;
     void sendDatagram(const base::Endpoint& to, base::Bytes bytes);
-    /// Appends the broadcasts that fit in `space` bytes to the scratch message list for a packet to
-    /// `to`.
+    /// Selects the broadcasts for a packet to `to` that fit in `packetCapacity` bytes, and appends
+    /// them to the node's reusable message buffer.
     void appendBroadcasts(const base::Endpoint& to, std::size_t packetCapacity,
                           std::size_t maxCount);
     void updateTickets(const base::Endpoint* to);

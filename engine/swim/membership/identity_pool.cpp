@@ -147,8 +147,8 @@ void IdentityPool::removeName(std::uint32_t name) {
     while (m_index[hole].name != name) {
         hole = (hole + 1) & mask;
     }
-    // Backward-shift deletion: move later entries of the cluster up, so that lookups do not stop at
-    // the hole.
+    // Backward-shift deletion: move the following entries of the probe sequence into the hole, so
+    // that lookups do not stop at an empty slot.
     for (std::size_t i = (hole + 1) & mask; m_index[i].name != kNone; i = (i + 1) & mask) {
         const std::size_t home = m_index[i].hash & mask;
         if (((i - home) & mask) >= ((i - hole) & mask)) {

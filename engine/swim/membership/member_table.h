@@ -18,7 +18,7 @@
 
 namespace swimscope::swim {
 
-/// Index of a table row, equal to the ID of its name in the identity pool.
+/// Index of a table row. The index is also the ID of the member's name in the identity pool.
 using Slot = std::uint32_t;
 
 /// Number of members that announce a given set of versions. A cluster has few distinct sets.
@@ -79,7 +79,6 @@ public:
     /// Prefetches the table of row blocks.
     void prefetch() const { m_rows.prefetchBlocks(); }
 
-    /// Reserves memory for `rows` rows.
     void reserve(std::size_t rows);
     /// Adds a row at a random position in the probe order. The name must not be in the table.
     Slot insert(const IdentityView& identity, std::uint32_t incarnation, State state,
@@ -171,8 +170,8 @@ public:
         return chosen;
     }
 
-    /// Visits the rows of `remote`, which must share the same pools, that could change this table.
-    /// Skips alive rows whose identity and incarnation are already known.
+    /// Visits each row of `remote` that could change this table. Alive rows whose identity and
+    /// incarnation are already known are skipped. Both tables must share the same pools.
     template <typename Visit>
     void forEachDifference(const MemberTable& remote, Visit visit) const {
         for (Slot slot = 0; slot < remote.m_rows.size(); ++slot) {

@@ -32,7 +32,8 @@ TransitionContext StateUpdater::localContext() const {
 void StateUpdater::reserve(std::size_t members) {
     members = std::min(members, kMaxMembers);
     const std::size_t known = m_core.table.size();
-    // Reserve only for large batches, so that small ones keep geometric growth.
+    // Reserve memory only for large batches, so that small batches still benefit from the
+    // containers' geometric growth.
     if (members > 2 * known) {
         m_core.table.reserve(members + known);
         m_gossip.reserve(members + known);
@@ -184,7 +185,7 @@ void StateUpdater::acceptAndRebroadcast(Slot row, const AliveUpdate& update, Tic
     m_core.table.setIncarnation(row, update.incarnation);
     const Identity& identity = m_core.table.identity(row);
     if (update.vsn.empty()) {
-        // Rebroadcast without versions, as received.
+        // The update arrived without version bytes, so rebroadcast it without them.
         m_gossip.broadcast(Gossip::subjectForRow(row),
                            wire::encoded(wire::Alive{update.incarnation,
                                                      identity.name(),
@@ -318,8 +319,8 @@ void StateUpdater::refute(Slot row, std::uint32_t accusedIncarnation, std::strin
     m_core.incarnation = std::max<std::uint32_t>(nextIncarnation, 1);
     m_core.table.setIncarnation(row, m_core.incarnation);
     ++m_core.counters.refutations;
-    // Suspicions derived from a push/pull carry the local node's name, so there is no suspecter to
-    // report.
+    // If the suspicion was derived from a push/pull, the suspecter is the local node itself. In
+    // that case the event names no suspecter.
     m_core.emit(SelfRefuted{nextIncarnation,
                             m_core.isSelf(suspecter) ? std::string() : std::string(suspecter)});
     m_core.applyHealth(+1);

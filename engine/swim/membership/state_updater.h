@@ -35,8 +35,8 @@ public:
     /// Removes members that have been dead or left for longer than gossipToTheDeadTime.
     void reap();
 
-    /// Records the address that a peer associates with the local node's name. Emits NameTaken when
-    /// a conflict starts or ends.
+    /// Records the address at which a peer lists the local node's name. Any address other than the
+    /// advertised one is a name conflict. Emits NameTaken when a conflict starts or ends.
     void setNameHolder(const base::Endpoint& holder);
     /// Returns the address of another node that uses the local node's name, if any.
     const std::optional<base::Endpoint>& nameHolder() const { return m_nameHolder; }

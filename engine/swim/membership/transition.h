@@ -33,7 +33,9 @@ struct AliveUpdate {
 };
 
 enum class AliveAction : std::uint8_t {
-    Ignore,    ///< Stale, an echo, or about the local node after it left.
+    /// The message is stale, echoes the local node's own announcement, or is about the local node
+    /// after it has left.
+    Ignore,
     Conflict,  ///< The name is in use at another address and cannot be reclaimed.
     Refute,    ///< Contradicts the local node's own state.
     Insert,    ///< The node is not in the table.

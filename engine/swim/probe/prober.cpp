@@ -141,7 +141,8 @@ void Prober::handleDeadline() {
     if (!m_probe) {
         return;
     }
-    // If the probe timeout is not shorter than the interval, the indirect phase has not run yet.
+    // If the probe timeout is at least as long as the probe interval, the indirect phase has not
+    // started yet, so run it now.
     probeIndirectly();
     const Probe probe = *m_probe;
     if (probe.hasStreamAck()) {

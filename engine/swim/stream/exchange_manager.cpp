@@ -262,7 +262,8 @@ void ExchangeManager::handleResponse(Exchange& exchange) {
         failOutbound(exchange,
                      base::phrase("{0} answered with something else", exchange.peer().toString()));
     }
-    // The calls above may have started the next seed of a join. Close only this exchange.
+    // If this exchange belongs to a join, the calls above may have opened a new exchange with the
+    // next seed. Close only the current exchange.
     close(id);
 }
 
@@ -368,7 +369,8 @@ void ExchangeManager::handlePayload(io::ExchangeId id, const io::PayloadRef& han
     } else if (exchange->kind() == Exchange::Kind::PushPull) {
         mergeResponse(*exchange, *state, measure(*state));
     }
-    // The calls above may have started the next seed of a join. Close only this exchange.
+    // If this exchange belongs to a join, the calls above may have opened a new exchange with the
+    // next seed. Close only the current exchange.
     close(id);
 }
 

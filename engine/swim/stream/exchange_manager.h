@@ -64,8 +64,8 @@ private:
     bool admitPushPull(Exchange& exchange);
     void handleRequest(Exchange& exchange);
     void handleResponse(Exchange& exchange);
-    /// Merge the remote state of an inbound and an outbound push/pull, respectively. `State` is a
-    /// type that StateExchange::merge() accepts.
+    /// mergeRequest() merges the remote state of an inbound push/pull, and mergeResponse() that of
+    /// an outbound one. `State` is a type that StateExchange::merge() accepts.
     template <typename State>
     void mergeRequest(Exchange& exchange, const State& remote, bool join, const PushPullSize& size);
     template <typename State>

@@ -17,13 +17,13 @@ public:
     PushPullScheduler(NodeCore& core, ExchangeManager& exchanges)
         : m_core(core), m_exchanges(exchanges) {}
 
-    /// Schedules the first exchange for one full interval after a random stagger.
+    /// Schedules the first exchange. The delay is a random stagger plus one full interval.
     void start();
     void scheduleNext();
     /// Starts the periodic exchange, unless the previous one is still running.
     void runPeriodic();
-    /// Starts up to `count` extra exchanges immediately, with `preferred` addresses or, if there
-    /// are none, with random peers.
+    /// Starts up to `count` extra exchanges immediately. Contacts the `preferred` addresses, or
+    /// random peers if `preferred` is empty.
     void syncNow(std::size_t count, std::span<const base::Endpoint> preferred = {});
 
 private:

@@ -139,8 +139,8 @@ void StateExchange::mergeRow(const wire::PushNodeState& row, const base::Endpoin
             return m_updater.handleDead(row.incarnation, row.name, row.name);
         case static_cast<int>(wire::NodeState::Suspect):
         case static_cast<int>(wire::NodeState::Dead):
-            // A dead state from a push/pull only starts a local suspicion, so that the node can
-            // refute it.
+            // A node that a push/pull reports as dead is only marked suspect, so that it has a
+            // chance to refute.
             return m_updater.handleSuspect(row.incarnation, row.name, m_core.options.name);
         default:
             return;

@@ -18,8 +18,9 @@ struct PushPullSize {
 };
 
 /// Encodes the local state for a push/pull and merges the remote state (protocol.md 6.3, 6.4). The
-/// remote state arrives as bytes or, between nodes that share pools, as a table whose merge cost
-/// depends on the differences instead of the cluster size. The merge rules are the same for both.
+/// remote state normally arrives as bytes. Nodes that share pools can pass a member table instead,
+/// so that the cost of a merge depends on the number of differences rather than on the cluster
+/// size. The merge rules are the same for both forms.
 class StateExchange {
 public:
     StateExchange(NodeCore& core, StateUpdater& updater) : m_core(core), m_updater(updater) {}

@@ -21,7 +21,8 @@ struct ConfirmationContext {
     bool serf = false;
     /// Reason why the last join was refused. Empty if it was not.
     QString refusal = {};
-    /// Side effect of joining with the configured tags; empty if there is none.
+    /// Warning about a side effect of joining with the configured tags. Empty if there is no side
+    /// effect.
     QString warning;
 };
 

@@ -156,7 +156,8 @@ void ConnectionController::openDialog(ClusterProfile cluster, const QString& fai
             return;
         }
         cluster = dialog.profile();
-        // Accepting the dialog confirms a join, except for production or risky tags.
+        // Accepting the dialog counts as confirmation of the join. Ask again only for a production
+        // cluster or if the tags cause a warning.
         const ConfirmationContext target(cluster);
         bool confirmed = cluster.settings.mode != AccessMode::Join ||
                          (!target.production && target.warning.isEmpty()) ||
@@ -195,7 +196,8 @@ void ConnectionController::retry() {
         m_bridge.pollNow();
     } else if (const ConfirmationContext cluster = confirmationContext();
                cluster.refusal.isEmpty() || confirmJoin(cluster, &m_window)) {
-        // Joining again overrides a refusal, so the user must have seen the reason.
+        // A new join attempt overrides an earlier refusal, so the confirmation above first shows
+        // the user the reason for that refusal.
         m_bridge.setAccessMode(AccessMode::Join);
     }
 }
@@ -217,8 +219,8 @@ ConfirmationContext ConnectionController::confirmationContext() const {
     return context;
 }
 
-/// The session reports a mode change with a delay, so its last reported mode alone must not cause a
-/// choice to be ignored.
+/// The session reports mode changes with a delay. A request to join is therefore skipped only if
+/// both the last requested mode and the reported mode are already Join.
 void ConnectionController::setAccessMode(AccessMode mode) {
     const events::ConnectionState& state = m_bridge.status().connectionState();
     const bool joined = m_requestedMode == AccessMode::Join && state.mode == AccessMode::Join &&

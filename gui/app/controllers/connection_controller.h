@@ -40,8 +40,9 @@ public:
     /// requires confirmation. A failure opens the connection dialog.
     void startSaved(const QString& id, const QVector<QByteArray>& keys = {});
     void startRecent(const RecentCluster& recent);
-    /// Runs the connection dialog until it is canceled or a session starts. These variants open it
-    /// with a new connection, the current connection, the saved profiles, or the given profile.
+    /// These functions run the connection dialog until it is canceled or a session starts. In
+    /// order, they open the dialog with a new connection, the current connection, the saved
+    /// profiles, and the given profile.
     void openDialog();
     void editCurrentConnection();
     void manageProfiles();

@@ -29,7 +29,8 @@ void GracefulShutdown::begin() {
 }
 
 bool GracefulShutdown::requestClose() {
-    // After the timeout, the bridge finishes the shutdown when it is destroyed.
+    // After the timeout, let the window close anyway. The bridge's destructor completes the
+    // shutdown.
     if (m_bridge.isIdle() || (m_closing && m_elapsedSeconds >= kTimeoutSeconds)) {
         return true;
     }

@@ -28,7 +28,8 @@ namespace {
 /// Prefix that distinguishes a saved run from a script.
 constexpr QByteArrayView kSavedRunPrefix = "swimscope run ";
 
-/// Lists IPv4 addresses only, because the address will be read aloud and typed.
+/// Lists the IPv4 addresses of this host. IPv6 is omitted, because participants have to type an
+/// address that is read aloud to them.
 QList<LabNetwork> listLocalNetworks() {
     QList<LabNetwork> networks;
     for (const session::InterfaceAddress& address : session::listInterfaceAddresses()) {

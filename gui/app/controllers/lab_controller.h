@@ -48,8 +48,8 @@ public:
     void copyScript();
     /// Opens the user's lesson folder in the file manager.
     void openUserLessonsFolder();
-    /// Prompt for a file name and export an image of `view` or the lab's counters. `nameParts` form
-    /// the suggested file name.
+    /// These functions prompt for a file name. exportView() saves an image of `view` and builds the
+    /// suggested file name from `nameParts`. exportCounters() saves the lab's counters.
     void exportView(QWidget& view, const QStringList& nameParts);
     void exportCounters();
 

@@ -73,7 +73,8 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
             &SendController::onSendingAllowedChanged);
     connect(&bridge.nodes(), &NodeTableModel::countsChanged, this,
             &SendController::updateRecipients);
-    // The application of the peers is detected after the node list has arrived.
+    // The peers' application (such as Serf) is detected only after the node list has arrived, so
+    // update the recipients again when it changes.
     connect(&bridge, &SessionBridge::updated, this, [this, last = std::pair(false, -1)]() mutable {
         const SessionStatus& status = m_bridge.status();
         const std::pair now(status.rawLimit().broadcastIsUserEvent,

@@ -12,8 +12,8 @@ class ConnectionController;
 class SessionBridge;
 class WindowWidgets;
 
-/// Handles messages from the composer and commands from the console. It blocks sending while the
-/// connection banner has it locked, and asks for confirmation before a broadcast.
+/// Handles messages from the composer and commands from the console. Blocks sending until the user
+/// has allowed it in the connection banner, and asks for confirmation before a broadcast.
 class SendController final : public QObject {
     Q_OBJECT
 
@@ -29,8 +29,8 @@ public:
 
 private:
     void send(const OutgoingMessage& message);
-    /// Starts the step that sending requires: joining, allowing sending in the banner, or
-    /// connecting.
+    /// Starts whichever step is still required before the user can send: joining the cluster,
+    /// allowing sending in the banner, or opening the connection dialog.
     void unlock();
     bool needsJoinToSend() const;
     QString noRecipientsReason() const;

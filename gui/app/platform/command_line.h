@@ -35,9 +35,9 @@ inline constexpr int kDefaultLabNodes = 20;
 inline constexpr int kDefaultLiveNodes = 10;
 
 /// Parses `arguments`, which start with the program name. Keys come from --key, --key-file and then
-/// `environmentKeys` (the value of SWIMSCOPE_KEYS, which unlike a command line is private). A key
-/// source that is specified but empty is an error, to prevent joining without encryption by
-/// accident.
+/// `environmentKeys`, which is the value of SWIMSCOPE_KEYS. Unlike the command line, the
+/// environment is hidden from other users. A key source that is specified but empty is an error, to
+/// prevent joining without encryption by accident.
 StartOptions parseCommandLine(const QStringList& arguments,
                               const std::optional<std::string>& environmentKeys);
 

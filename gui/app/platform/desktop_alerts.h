@@ -24,9 +24,9 @@ class DesktopAlerts final : public QObject {
     Q_OBJECT
 
 public:
-    /// `enabledAction` is the checkable menu item that turns alerts on, and `cluster` returns the
-    /// current cluster's name. If `persistent` is false, that setting and the muted findings are
-    /// neither loaded nor saved.
+    /// `enabledAction` is the checkable menu item that turns alerts on. `cluster` returns the
+    /// current cluster's name. If `persistent` is false, the state of `enabledAction` and the muted
+    /// findings are neither loaded nor saved.
     DesktopAlerts(const FindingsModel& findings, const SessionStatus& status,
                   QAction& enabledAction, std::function<QString()> cluster, bool persistent,
                   QWidget& window);

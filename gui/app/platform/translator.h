@@ -6,8 +6,9 @@
 
 namespace swimscope::gui {
 
-/// Looks up translations by unqualified class name. The extraction tool does not see nested
-/// namespaces, but tr() includes them in the context.
+/// Looks up translations by unqualified class name. tr() passes a context that includes the
+/// namespaces, but the string extraction tool does not recognize nested namespaces and omits them
+/// from the catalog.
 class BareNameTranslator final : public QTranslator {
     Q_OBJECT
 

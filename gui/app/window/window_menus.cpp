@@ -112,7 +112,8 @@ void WindowMenus::makeFileMenu() {
 
 void WindowMenus::makeEditMenu() {
     m_edit = addMenu("editMenu");
-    // The lab page handles these shortcuts, so that text fields keep their own undo.
+    // These actions have no shortcuts. The lab page handles the undo and redo keys itself, so that
+    // the keys keep working in text fields.
     undo = createAction(m_edit, "actionUndo");
     redo = createAction(m_edit, "actionRedo");
     m_edit->addSeparator();

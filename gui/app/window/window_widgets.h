@@ -49,8 +49,8 @@ public:
     QStackedWidget* centralStack;
     WelcomePage* welcome;
     SessionPages* pages;
-    /// Created when the first lab starts (SessionBridge::labStarting), because it accounts for half
-    /// of all widgets.
+    /// Created only when the first lab starts (SessionBridge::labStarting), because this page
+    /// contains half of all the widgets.
     LabPage* lab = nullptr;
     /// Docks, on the right and at the bottom by default.
     QDockWidget* detailsDock;

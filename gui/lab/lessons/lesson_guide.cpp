@@ -10,8 +10,8 @@ namespace swimscope::gui {
 
 namespace {
 
-/// A fast run passes a question before it can be paused. If it overshoots by more than this, the
-/// guide seeks back.
+/// At high speed, the run may advance past a question before the pause takes effect. If it
+/// overshoots by more than this duration, the guide seeks back to the question.
 constexpr base::Duration kOvershoot = std::chrono::milliseconds(100);
 
 /// Returns true if the assertion on the given script line failed.
@@ -69,7 +69,8 @@ const sim::ScriptEntry* LessonGuide::findReachedQuestion(base::Instant before,
     return nullptr;
 }
 
-/// Only answered questions count, so a user who skipped one is not paused for its explanation.
+/// Considers only questions that the user answered, so that the run does not pause to explain a
+/// skipped question.
 const sim::Prediction* LessonGuide::findRevealedQuestion(base::Instant before,
                                                          base::Instant now) const {
     for (const LessonStep& step : m_steps) {

@@ -79,8 +79,9 @@ private:
     using Progress =
         std::tuple<std::size_t, std::size_t, PauseReason, std::size_t, bool, bool, bool>;
     Progress progress() const;
-    /// These return the unanswered question reached, or the answered question revealed, in (before,
-    /// now]. They return null if there is none.
+    /// findReachedQuestion() returns an unanswered question that the run reached in the interval
+    /// (before, now]. findRevealedQuestion() returns an answered question whose correct answer was
+    /// revealed in that interval. Both return null if there is none.
     const sim::ScriptEntry* findReachedQuestion(base::Instant before, base::Instant now) const;
     const sim::Prediction* findRevealedQuestion(base::Instant before, base::Instant now) const;
     const sim::ScriptEntry* questionEntry() const;
@@ -88,7 +89,8 @@ private:
 
     LabModel& m_model;
     std::shared_ptr<const sim::Script> m_script;
-    /// Captions and questions (m_steps) and assertions, each sorted by time.
+    /// m_steps holds the captions and questions, and m_assertions holds the assertions. Both are
+    /// sorted by time.
     std::vector<LessonStep> m_steps;
     std::vector<const sim::ScriptEntry*> m_assertions;
     /// Timeline marks from which the step times were computed.

@@ -170,8 +170,8 @@ void PredictionPanel::showResult(const QStringList& texts, int correct) {
             tr("The run shows it at %1.")
                 .arg(TimeText::formatDuration(m_guide.question()->answeredAt.time_since_epoch()));
     }
-    // Show the explanation until the user resumes. If the user did not answer, the run never
-    // paused, so keep showing it.
+    // Show the explanation until the user resumes the run. If the user did not answer, the run does
+    // not pause for the explanation, so the explanation stays visible.
     const bool showExplanation = isRevealed && (m_guide.isShowingExplanation() || !answer);
     const QString because = showExplanation ? explanation(correct) : QString();
     m_explanationLabel->setText(because);
@@ -218,7 +218,8 @@ void PredictionPanel::resume() {
     if (!m_guide.answer() && m_group->checkedId() >= 0) {
         m_guide.setAnswer(m_group->checkedId());
     }
-    // Take the focus first. Otherwise hiding the button would move it to an arbitrary widget.
+    // Take the focus first. Otherwise, hiding the focused button would move the focus to an
+    // arbitrary widget.
     setFocus();
     m_guide.resume();
 }

@@ -47,7 +47,7 @@ void MapFlights::update(const sim::LabFrame& frame, double wallMs, bool reduceMo
         showPausedFrame(frame);
         return;
     }
-    // Remove finished flights first to free capacity.
+    // Remove finished message animations first, to make room for new ones.
     advanceTo(wallMs);
     m_capacity =
         isContinuous ? computeCapacity(frame, since, wallMs) : kMaxVisible - kReservedForPreferred;
@@ -78,8 +78,8 @@ void MapFlights::addNewMessages(const sim::LabFrame& frame, base::Instant since,
             taken.insert(message.serial);
         }
     }
-    // Add what `recent` lacks: TCP segments, messages already in flight after a seek, and messages
-    // that overflowed that list.
+    // Add the messages that are missing from `frame.recent`: TCP segments, messages that were
+    // already in flight after a seek, and messages that did not fit in that list.
     for (const sim::LabMessage& message : frame.messages) {
         if (message.sent > since || (since == frame.now && message.arrival > since)) {
             if (message.serial == 0 || taken.count(message.serial) == 0) {
@@ -96,7 +96,7 @@ void MapFlights::addNewMessages(const sim::LabFrame& frame, base::Instant since,
     }
 }
 
-/// Marks a flight as lost at its destination, where no process received it.
+/// Marks a message as lost at its destination, because no process was there to receive it.
 void MapFlights::markLost(std::uint64_t serial) {
     for (Flight& flight : m_flights) {
         if (flight.message.serial == serial) {

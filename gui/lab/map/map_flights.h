@@ -18,9 +18,10 @@ struct VisibleFlight {
     double crossOpacity = 0;
 };
 
-/// Selects and animates the messages drawn on the map. While the lab is paused, each message is at
-/// its exact position in virtual time. While it runs, flights too fast to see are stretched to a
-/// minimum duration. If there are too many, messages of the preferred nodes have priority.
+/// Selects and animates the messages drawn on the map. A flight is the animation of one message
+/// from sender to receiver. While the lab is paused, each message is at its exact position in
+/// virtual time. While the lab runs, flights that would be too fast to see are stretched to a
+/// minimum duration. If there are too many flights, messages of the preferred nodes have priority.
 class MapFlights {
 public:
     static constexpr std::size_t kMaxVisible = 300;
@@ -59,8 +60,9 @@ private:
 
     bool isPreferred(const sim::LabMessage& message) const;
     void addNewMessages(const sim::LabFrame& frame, base::Instant since, double wallMs);
-    /// Returns the maximum number of flights after this frame. Under heavy traffic each frame gets
-    /// only part of the capacity, because otherwise all flights would start and end in bursts.
+    /// Returns the maximum number of flights that may be active once this frame is processed. Under
+    /// heavy traffic, each frame may fill only part of the total capacity. Otherwise all flights
+    /// would start and end in bursts.
     std::size_t computeCapacity(const sim::LabFrame& frame, base::Instant since,
                                 double wallMs) const;
     void addFlight(const sim::LabMessage& message, double wallMs, bool lost = false);

@@ -150,7 +150,8 @@ void MapLayout::arrangeRing(int count, const QSizeF& area, double labelWidth) {
     m_nodeCellSize = m_pitch;
     for (int node = 0; node < count; ++node) {
         const double angle = 2 * M_PI * node / count - M_PI / 2;
-        // The last node would share a lane with the adjacent first node, so move it further inward.
+        // The last node is adjacent to the first node. If both would be in the same lane, move the
+        // last node further inward.
         const bool meetsFirst = lanes > 1 && node > 0 && node == count - 1 && node % lanes == 0;
         const int lane = meetsFirst ? lanes : node % lanes;
         const double distance = m_ringRadius - lane * (2 * m_radius + 2);

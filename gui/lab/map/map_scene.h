@@ -26,7 +26,8 @@ public:
     Pip pip = Pip::None;
     bool selected = false;
     bool isExternal = false;
-    /// Included because the label shows the actual state even when no mark is drawn.
+    /// Part of the style because the node's label shows the actual state even when no mark is
+    /// drawn.
     sim::HostStatus actualState = sim::HostStatus::Running;
 
     bool operator==(const NodeStyle&) const = default;

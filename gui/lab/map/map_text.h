@@ -30,8 +30,8 @@ public:
     static QString describeNode(const MapScene& scene, int index);
     /// Returns the tooltip for a message, including its content if the simulator has decoded it.
     static QString describeMessage(const MapScene& scene, const sim::LabMessage& message);
-    /// A legend line with a label and an "N of M" count of the nodes that have received a
-    /// suspicion, a death or the tracked gossip.
+    /// A legend line with a label and an "N of M" count. N is the number of nodes that have learned
+    /// of a suspicion, a death or the tracked gossip message.
     struct CountLine {
         QString label;
         QString count;

@@ -15,7 +15,7 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Further confirmations barely change the deadline.
+/// Maximum number of bars. Confirmations beyond this number barely change the deadline.
 constexpr std::uint32_t kMaxBars = 4;
 constexpr int kBarThickness = 8;
 

@@ -37,8 +37,8 @@ private:
     QMenu& submenu(const char* name, const QString& text, const QString& iconName = {});
     QAction* addFaultAction(QMenu& menu, const QString& name, const QString& text, Faults faults,
                             QString disabledReason);
-    /// Adds an item that applies `make` to each selected node for which the process fault `like` is
-    /// allowed.
+    /// Adds a menu item that injects the faults that `make` returns for each selected node. Nodes
+    /// to which the process fault `like` cannot be applied are skipped.
     QAction* addForEachNode(QMenu& menu, ProcessFault::Kind like, const QString& name,
                             const QString& text, const std::function<Faults(sim::HostId)>& make);
     QAction* addProcessFault(QMenu& menu, ProcessFault::Kind kind, const QString& name,

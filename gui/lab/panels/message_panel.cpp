@@ -25,8 +25,8 @@ namespace {
 constexpr int kMessageHeaderHeight = 32;
 using std::chrono::milliseconds;
 
-/// Finds the message in the frame, or returns null if it is no longer in flight. The serial number
-/// alone is not enough, because another branch may reuse it.
+/// Finds the message in the frame, or returns null if it is no longer in flight. Comparing serial
+/// numbers is not enough, because another branch of the timeline may reuse the same number.
 const sim::LabMessage* findInFlight(const sim::LabFrame& frame, const sim::LabMessage& target) {
     const auto found =
         std::find_if(frame.messages.begin(), frame.messages.end(), [&target](const auto& message) {

@@ -70,8 +70,8 @@ double ratePerNodeSecond(const ComparisonSide& side, std::uint64_t CurvePoint::*
 
 using DetectionTimeField = std::optional<base::Duration> sim::KillDetection::*;
 
-/// Returns the mean detection time in seconds over the kills detected so far. With `all`, counts
-/// only kills known to every node.
+/// Returns the mean detection time in seconds of the killed nodes that have been detected so far.
+/// If `all` is true, only failures that every node has detected are included.
 std::optional<double> meanTime(const ComparisonSide& side, DetectionTimeField found,
                                bool all = false) {
     double sum = 0;

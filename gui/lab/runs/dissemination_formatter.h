@@ -18,8 +18,9 @@ class DisseminationFormatter {
     Q_DECLARE_TR_FUNCTIONS(DisseminationFormatter)
 
 public:
-    /// Describes the update that starts at `mark`, or returns an empty string if none does.
-    /// `payload` is the content of a broadcast or metadata change.
+    /// Describes the gossip update that starts at the timeline mark `mark`. Returns an empty string
+    /// if the mark does not start an update. `payload` is the content of a broadcast or metadata
+    /// change.
     static QString describeStart(const LabModel& model, const sim::Mark& mark,
                                  const QString& payload);
     static Glyph glyph(sim::MarkKind kind);

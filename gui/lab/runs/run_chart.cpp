@@ -37,8 +37,8 @@ QColor lineColor(int index) {
     return index == 0 ? theme().s1 : theme().s5;
 }
 
-/// Splits line segments into dashes. Drawing with a dashed QPen, like joining the segments, would
-/// be thirty times slower.
+/// Splits line segments into dashes. Drawing with a dashed QPen would be thirty times slower, and
+/// so would joining the segments.
 QList<QLineF> splitIntoDashes(const QList<QLineF>& lines) {
     QList<QLineF> pieces;
     double walked = 0;
@@ -60,7 +60,7 @@ QList<QLineF> splitIntoDashes(const QList<QLineF>& lines) {
     return pieces;
 }
 
-/// Draws the segments solid for the first line and dashed for the others.
+/// Draws the segments of one chart line. The first chart line is solid and the others are dashed.
 void drawSegments(QPainter& painter, const QList<QLineF>& lines, int index) {
     painter.setPen(QPen(lineColor(index), kLineWidth, Qt::SolidLine,
                         index == 0 ? Qt::SquareCap : Qt::FlatCap));

@@ -289,8 +289,8 @@ bool SpaceTimePainter::tryReserve(const QRectF& box) {
     return false;
 }
 
-/// Paints state change notes before lost probe notes, so that they take priority when space is
-/// short.
+/// Paints the text annotations. State changes are painted before lost probes, so that they take
+/// priority when space is short.
 void SpaceTimePainter::paintNotes() {
     int count = 0;
     for (const bool lost : {false, true}) {

@@ -37,8 +37,8 @@ QColor arrowColor(const sim::TraceMessage& message);
 /// relevant to the subject node.
 void paintArrow(QPainter& painter, const QPointF& start, const QPointF& end,
                 const sim::TraceMessage& message, bool strong);
-/// Paints a lane segment from `x1` to `x2` at `y`, styled by the state that the lane's node reports
-/// for the subject.
+/// Paints a lane segment from `x1` to `x2` at `y`. Its style shows the state that the lane's node
+/// reports for the subject node (the node being traced).
 void paintStateSegment(QPainter& painter, double x1, double x2, double y,
                        std::optional<swim::State> state, bool absent);
 

@@ -100,7 +100,8 @@ std::vector<SpaceTimeSidePanel::Step> SpaceTimeSidePanel::collectSteps() const {
     const TraceLayout& digest = m_chart.digest();
     std::vector<Step> result;
     for (const TraceAnnotation& note : digest.annotations) {
-        // Skip actual states that were already in effect when the window began.
+        // Skip annotations of a node's actual (simulated) state if that state was already in effect
+        // when the time window began.
         const bool before =
             note.kind == TraceAnnotation::Kind::ActualState && note.at <= trace.window.from;
         if (note.kind != TraceAnnotation::Kind::LostProbe && !before) {

@@ -27,7 +27,7 @@ public:
     static constexpr int kMaxSteps = 100;
 
     SpaceTimeSidePanel(LabModel& model, SpaceTimeChart& chart, QWidget* parent = nullptr);
-    /// Updates the panel after the diagram's digest has changed.
+    /// Updates the panel after the diagram's TraceLayout has changed.
     void onDigest();
     void onFrame();
     /// Returns when the subject node was last suspected in the simulated part of the run, or
@@ -43,7 +43,7 @@ private:
     struct Step {
         base::Instant at{};
         QString text;
-        /// Index into the digest's arrows, or -1 if the row is a state change.
+        /// Index into TraceLayout::arrows, or -1 if the row is a state change.
         int arrow = -1;
     };
     std::vector<Step> collectSteps() const;

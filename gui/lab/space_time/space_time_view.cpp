@@ -135,8 +135,8 @@ void SpaceTimeView::populateSubjects() {
     onFrame();
 }
 
-/// Makes the selected node the subject. With no selection or subject, uses the most recently
-/// suspected node.
+/// Makes the selected node the subject of the diagram. If no node is selected and there is no
+/// subject yet, uses the most recently suspected node.
 void SpaceTimeView::onSelection() {
     sim::HostId target = m_model.current();
     if (target == sim::kNoHost && m_subject == sim::kNoHost && m_model.hasNodes()) {

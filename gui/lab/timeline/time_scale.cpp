@@ -8,7 +8,8 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Returns the display priority of a mark kind. The highest one in a group is shown.
+/// Returns the display priority of a mark kind. When marks are grouped, the one with the highest
+/// priority is shown.
 int markPriority(sim::MarkKind kind) {
     switch (kind) {
         case sim::MarkKind::Started:

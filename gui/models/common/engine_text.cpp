@@ -14,8 +14,8 @@ namespace {
 /// Translation context under which the lint tooling extracts the engine's templates.
 constexpr char kContext[] = "Engine";
 
-/// Returns the template in the UI language. If there is no translation, Qt returns the key, and the
-/// English singular or plural form is used instead.
+/// Returns the phrase's template in the UI language. Qt returns the lookup key if there is no
+/// translation. In that case, this function returns the English singular or plural template.
 QString translateTemplate(const base::Phrase& phrase) {
     const int count =
         phrase.isPlural() ? static_cast<int>(std::min<std::uint64_t>(phrase.count(), INT_MAX)) : -1;

@@ -8,8 +8,8 @@
 
 namespace swimscope::gui {
 
-/// Display state of a node, in the order of the state counters. Disputed takes precedence over the
-/// verdict.
+/// Display state of a node. The values are in the order in which the GUI shows the node counts. A
+/// node on which observers disagree is shown as Disputed instead of with its verdict.
 enum class MemberState { Alive, Suspect, Dead, Left, Disputed, Unknown };
 
 inline constexpr std::array kMemberStates{MemberState::Alive,    MemberState::Suspect,

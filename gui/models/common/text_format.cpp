@@ -176,7 +176,8 @@ QString TextFormat::nodeName(std::string_view raw) {
     if (raw.empty()) {
         return {};
     }
-    // Escape the backslash of a literal escape sequence, so that it differs from an escaped byte.
+    // If the name itself contains "\x", escape that backslash, so that the text cannot be mistaken
+    // for an escaped byte.
     std::string escaped(raw);
     for (std::size_t at = escaped.find("\\x"); at != std::string::npos;
          at = escaped.find("\\x", at + 4)) {

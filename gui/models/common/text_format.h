@@ -64,7 +64,7 @@ public:
     /// Converts untrusted text for display. Invalid UTF-8 and invisible characters are escaped, as
     /// in "\xff". Line breaks are preserved.
     static QString text(const std::string& raw);
-    /// Deleted: use engineText(), which translates engine text.
+    /// This overload is deleted because engine text must be translated. Use engineText() instead.
     static QString text(const base::LocalizedText& localized) = delete;
     /// Returns the display name of a node, which the GUI also uses as its key. Distinct names
     /// always yield distinct results. Unprintable bytes are escaped, as in "\xff".

@@ -58,8 +58,8 @@ private:
 
     std::unique_ptr<SecretService> m_service;
     QMap<QString, QVector<QByteArray>> m_keys;
-    /// ID of the latest request for each profile. An older request in progress stops when it finds
-    /// a different ID.
+    /// ID of the latest request for each profile. A request in progress stops once a newer request
+    /// has replaced its ID here.
     QMap<QString, quint64> m_latestRequests;
     quint64 m_lastRequestId = 0;
     Status m_status = Status::Ok;

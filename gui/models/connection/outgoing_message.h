@@ -16,8 +16,8 @@ struct OutgoingMessage {
     bool isText = true;
     /// Name of the Serf user event used for a broadcast. Empty in clusters without user events.
     QString eventName = {};
-    /// Serf's coalesce flag: of several such events in quick succession, handlers receive only the
-    /// last.
+    /// Serf's coalesce flag. If several events with this flag and the same name arrive in quick
+    /// succession, handlers receive only the last one.
     bool coalesce = false;
     /// Wraps the payload in the Swimscope envelope. Otherwise it is sent byte for byte.
     bool envelope = false;

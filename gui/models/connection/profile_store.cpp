@@ -358,12 +358,14 @@ void migrateLastConnection(ProfileStore& store) {
     }
     ClusterProfile profile;
     ConnectionSettings& s = profile.settings;
-    // Joining must be an explicit choice, even if the old connection joined.
+    // Start in Observe mode even if the old connection used Join mode, because joining must be an
+    // explicit choice.
     s.mode = AccessMode::ObserveTcp;
     s.seeds = seeds;
     s.name = settings.value(QStringLiteral("connection/name")).toString();
     s.label = settings.value(QStringLiteral("connection/label")).toString();
-    // Observe mode detects the application, so the old Join mode setting is ignored.
+    // Ignore the application that was configured for Join mode, because Observe mode detects the
+    // application automatically.
     s.app = QStringLiteral("auto");
     s.timing = settings.value(QStringLiteral("connection/timing"), s.timing).toString();
     profile.name = s.label.isEmpty() ? seeds.first() : s.label;

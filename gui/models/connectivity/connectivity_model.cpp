@@ -37,8 +37,8 @@ bool isReachable(const LinkMeasurement& link) {
     return link.verdict == Verdict::Reachable;
 }
 
-/// Requires both the current and the previous measurement to be slow, because a single slow ping
-/// may be transient.
+/// Returns true if `forward` is much slower than `reverse`. Both the current and the previous
+/// forward measurement must be slow, because a single slow ping may be transient.
 bool isSlowerThan(const LinkMeasurement& forward, const LinkMeasurement& reverse) {
     const double minimum = std::min(forward.rttMs, forward.previousRttMs);
     return minimum >= 0 && reverse.rttMs >= 0 && minimum > reverse.rttMs * kAsymmetryFactor &&
@@ -309,8 +309,8 @@ void ConnectivityModel::updateAnomaly(std::uint32_t from, std::uint32_t to) {
     }
     const LinkMeasurement* reverse = findCurrent(to, from);
     const auto kind = classifyAnomaly(*forward, reverse);
-    // If both probes failed, report the pair only once, even if packets are delivered in one
-    // direction.
+    // If the probes in both directions failed, report the pair only once. This also applies if
+    // packets are still delivered in one direction.
     const bool failsBothWays =
         kind && reverse != nullptr && reverse->verdict == Verdict::Unreachable;
     const bool isCanonical =

@@ -87,8 +87,9 @@ public:
     /// Returns the number of live nodes that joined after the session began and are not part of the
     /// measurement.
     int unmeasuredNodeCount() const { return m_unmeasuredNodes; }
-    /// Returns five round-trip times that divide the results into color levels of about equal size,
-    /// spaced enough to exceed noise. Empty before the first result.
+    /// Returns five round-trip times that divide the results into color levels with about the same
+    /// number of results each. The gaps between the thresholds are larger than measurement noise.
+    /// The list is empty before the first result.
     const std::vector<double>& heatThresholds() const { return m_thresholds; }
     /// Returns the color level of a round-trip time, from 0 to 5; see heatThresholds().
     int heatLevel(double rttMs) const;
@@ -121,8 +122,9 @@ private:
     std::unordered_map<std::uint64_t, LinkMeasurement> m_previousLinks;
     std::optional<swim::CommandId> m_commandId;
     base::Phrase m_failure;
-    /// When a node went down, and the time after which its failed probes are meaningful, in
-    /// milliseconds since the epoch.
+    /// Outage times of one node, in milliseconds since the epoch. `downSince` is when the node went
+    /// down. A failed probe that involves the node counts only if it was made after
+    /// `failuresValidFrom`.
     struct Availability {
         std::optional<qint64> downSince;
         std::optional<qint64> failuresValidFrom;
@@ -133,7 +135,7 @@ private:
     /// IDs of the nodes in this measurement, as a set and sorted by name.
     std::set<std::uint32_t> m_members;
     std::vector<std::uint32_t> m_order;
-    /// All anomalies, indexed by pair key and in display order.
+    /// All anomalies, stored twice: in a map by node pair, and in a set sorted in display order.
     std::unordered_map<std::uint64_t, LinkAnomaly> m_anomalyByPair;
     std::set<LinkAnomaly> m_sortedAnomalies;
     std::vector<LinkAnomaly> m_anomalies;

@@ -73,8 +73,8 @@ QVariant exportText(const QString& text);
 QVariant exportTime(qint64 milliseconds);
 /// Returns `value` as a cell, rounded to three decimals.
 QVariant exportNumber(std::optional<double> value);
-/// exportPrintable() returns the bytes as text if all are printable, and exportHex() returns hex
-/// digits if they are not. In the other case each returns an invalid cell.
+/// exportPrintable() returns the bytes as text, or an invalid cell if any byte is unprintable.
+/// exportHex() returns the bytes as hex digits, or an invalid cell if all bytes are printable.
 QVariant exportPrintable(base::BytesView bytes);
 QVariant exportHex(base::BytesView bytes);
 

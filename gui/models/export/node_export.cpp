@@ -58,7 +58,8 @@ NodeField countField(const char* name, std::uint32_t diagnosis::NodeEvaluation::
             }};
 }
 
-/// Creates a field for a value that the product's own member listing shows.
+/// Creates a field for a value that appears in the product's own member listing, such as `consul
+/// members`.
 NodeField roleField(const char* name, std::string apps::MemberRole::*part) {
     return {name, [part](const ExportNode& node) {
                 return node.memberStatus

@@ -36,7 +36,7 @@ FilterTokens tokenizeFilter(const QString& text);
 /// Builds a term that tokenizeFilter() parses back to these arguments, adding quotes if needed.
 /// Returns an empty string if a quotation mark in the value makes that impossible.
 QString makeFilterTerm(const QString& field, const QString& comparison, const QString& value);
-/// Returns the filter expression `text` AND `term`.
+/// Returns a filter expression that requires both `text` and `term` to match.
 QString appendFilterTerm(const QString& text, const QString& term);
 
 }  // namespace swimscope::gui

@@ -55,8 +55,9 @@ struct NodeFilter::Parsed {
     bool incomplete = false;
 };
 
-/// Returns a filter term that matches nodes similar to this table cell; for a measurement, nodes
-/// with the same or a worse value. Empty if no such term exists.
+/// Returns a filter term that matches nodes with a value like the one in this table cell. For a
+/// measurement, the term matches nodes with the same or a worse value. Returns an empty string if
+/// no such term exists.
 QString nodeFilterTerm(const NodeRecord& record, int column, qint64 now);
 
 }  // namespace swimscope::gui

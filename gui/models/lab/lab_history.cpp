@@ -9,7 +9,8 @@ namespace swimscope::gui {
 namespace {
 
 constexpr base::Duration kMinInterval = std::chrono::milliseconds(500);
-/// Index in Row::states for nodes that are unknown to the viewpoint.
+/// Index in Row::states for nodes that are unknown to the viewpoint (the node whose member list is
+/// displayed).
 constexpr std::size_t kUnknown = 4;
 
 QByteArray number(std::uint64_t value) {

@@ -11,9 +11,10 @@
 namespace swimscope::gui {
 
 /// Builds member view snapshots from lab frames, as if every running node had just been polled.
-/// Verdicts are taken from the frame, so they match the lab map. The cost is one entry per
-/// displayed pair, so this runs as a background task. In very large labs, only nodes that some
-/// observer reports as not alive are shown, and those observers are preferred.
+/// Verdicts are taken from the frame, so they match the lab map. Building creates one entry per
+/// displayed pair of nodes, so it runs as a background task.
+/// In a very large lab, a node is shown only if some observer reports it as not alive. Observers
+/// that make such reports are selected first.
 /// A frame has no incarnation number per observer, so all views use each node's latest incarnation.
 class LabMemberViews {
 public:

@@ -28,7 +28,7 @@ public:
     /// Returns the current frame as a shared pointer, for callers that need to retain it.
     const Frame& sharedFrame() const { return m_frame; }
     bool hasNodes() const { return !m_frame->nodes.empty(); }
-    /// Replaces the current frame. The same or an older frame is ignored.
+    /// Replaces the current frame. Does nothing if `frame` is the current frame or an older one.
     void setFrame(Frame frame);
     /// Clears the frame and the selection.
     void clear();
@@ -36,8 +36,8 @@ public:
     void markEnded();
     bool hasEnded() const { return m_ended; }
 
-    /// Returns the node's state as reported by the viewpoint, or the combined verdict if no
-    /// viewpoint is selected.
+    /// Returns the node's state as reported by the viewpoint (the node whose member list is
+    /// displayed). If no viewpoint is selected, returns the verdict of all nodes combined.
     MemberState displayState(const sim::LabNode& node) const;
     /// Returns the display name, or an empty string for kNoHost or an unknown host.
     QString nodeName(sim::HostId host) const;

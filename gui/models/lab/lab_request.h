@@ -35,7 +35,8 @@ struct LabRequest {
     double lossPercent = 0;
     double duplicatePercent = 0;
     double reorderPercent = 0;
-    /// Text of a lesson or other script, and a saved run. A saved run overrides all other fields.
+    /// `script` is the text of a lesson or another script. `savedRun` contains a saved run and, if
+    /// set, overrides all other fields.
     QByteArray script;
     QByteArray savedRun;
     /// Uses real sockets instead of a simulation, so that external nodes can join.

@@ -17,7 +17,8 @@ bool isNotAlive(std::optional<swim::State> state) {
     return state && *state != swim::State::Alive;
 }
 
-/// Distinguishes probe traffic from gossip about other nodes, which the subject also receives.
+/// Returns true for the message kinds that make up a probe. This separates probes of the subject
+/// node from gossip about other nodes, which the subject also receives.
 bool isProbeMessage(sim::MessageKind kind) {
     return kind == sim::MessageKind::Ping || kind == sim::MessageKind::IndirectPing ||
            kind == sim::MessageKind::Ack || kind == sim::MessageKind::Nack;
@@ -194,8 +195,8 @@ private:
         limitArrows();
     }
 
-    /// Marks the first message that delivers each state update to a node as primary, unless the
-    /// node already had that state.
+    /// For each node and state update, finds the first message that delivers the update and marks
+    /// its arrow as primary. No arrow is marked if the node already had that state.
     void markFirstDeliveries() {
         using Delivery = std::tuple<sim::HostId, swim::State, std::uint32_t>;
         std::map<Delivery, TraceArrow*> first;

@@ -9,7 +9,7 @@
 
 namespace swimscope::gui {
 
-/// A period during which a lane's node reports one state for the trace subject.
+/// A period during which a lane's node reports one state for the subject (the node being traced).
 struct ReportedStateSpan {
     base::Instant from{};
     base::Instant to{};

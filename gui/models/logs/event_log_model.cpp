@@ -16,8 +16,8 @@ namespace {
 /// occurred.
 constexpr qint64 kMergeWindowMs = 60000;
 
-/// Upper bound for gossip propagation. The same state change reported later than this is a separate
-/// event.
+/// Upper bound on the time that gossip takes to spread. If a state change is reported again after
+/// this time, it counts as a separate event.
 constexpr qint64 kDuplicateWindowMs = 30000;
 
 bool isWithinDuplicateWindow(qint64 loggedAt, const events::EventRecord& report) {

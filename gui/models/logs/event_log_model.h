@@ -18,7 +18,8 @@ template <typename Line>
 class FilteredLog;
 
 /// Bounded table of events, oldest first. Rejected packets with the same source and reason are
-/// merged into one line per minute. When there are too many sources, the rest share a single line.
+/// merged into one line per minute. When there are too many sources, the additional sources share a
+/// single line.
 class EventLogModel final : public QAbstractTableModel {
     Q_OBJECT
 
@@ -85,8 +86,8 @@ private:
     /// detail.
     bool isDuplicate(const events::EventRecord& report, const EventLine& line);
     QString formatTime(const EventLine& line) const;
-    /// Merges `line` into an earlier line of the log or of `batch` and returns true. If it returns
-    /// false, the caller must append `line` to `batch`.
+    /// Tries to merge `line` into an earlier line, either in the log or in `batch`. Returns true on
+    /// success. Otherwise the caller must append `line` to `batch`.
     bool mergeRepeated(EventLine& line, std::vector<EventLine>& batch);
     void emitLineChanged(std::uint64_t number);
     void handleViewpointChange(const events::ViewpointChanged& change,

@@ -115,8 +115,8 @@ private:
         return std::visit([&](const auto& inner) { return handle(inner); }, event);
     }
     bool handle(const poller::FetchFailed& event) {
-        // Nodes that left or died are polled only for confirmation, so a missing response is
-        // expected.
+        // Do not log the failure if the node is dead or has left. Such a node is polled only to
+        // confirm its state, so no response is expected.
         if (event.presumedDown) {
             return false;
         }

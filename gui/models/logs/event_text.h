@@ -29,8 +29,8 @@ struct EventLine {
     base::Instant instant{};
     /// The state that the node entered, if the event is a state change.
     std::optional<swim::State> state;
-    /// True for events whose rate peers control. Such lines are merged if source and detail are
-    /// equal.
+    /// True for events that peers can trigger at any rate. Such lines are merged if their source
+    /// and detail text are equal.
     bool isMergeable = false;
     int repeatCount = 1;
     /// Time of the last repetition, in milliseconds since the epoch.

@@ -10,10 +10,10 @@
 
 namespace swimscope::gui {
 
-/// Filterable log storage, oldest line first, limited by line count and bytes. Each line has a
-/// permanent number, whereas its row is its current position in the filtered view. Numbers increase
-/// along the log, with gaps for lines that are inserted late. `Line` must provide `std::size_t
-/// bytes() const`.
+/// Filterable log storage, limited by line count and by bytes. The oldest line comes first. Each
+/// line has a permanent number, whereas its row is its current position in the filtered view.
+/// Numbers increase along the log and leave gaps, so that lines that arrive late can be inserted in
+/// between. `Line` must provide `std::size_t memoryUsage() const`.
 template <typename Line>
 class FilteredLog {
 public:
@@ -83,8 +83,8 @@ public:
         insertAt(m_lines.size(), first, kStep, lines.begin(), lines.end());
     }
 
-    /// Inserts a sorted batch of late lines. Each goes before the trailing lines for which
-    /// `isLater(existing, incoming)` is true.
+    /// Inserts a sorted batch of lines that arrived late. Starting at the end of the log, each new
+    /// line moves back past the existing lines for which `isLater(existing, incoming)` is true.
     template <typename IsLater>
     void insert(std::vector<Line> lines, IsLater isLater) {
         dropOldest(countLinesToEvict(lines));

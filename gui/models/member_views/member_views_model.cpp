@@ -13,8 +13,8 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Minimum interval between refreshes. A slow refresh extends it to kIdleToWorkRatio times its
-/// duration.
+/// Minimum interval between refreshes. After a slow refresh, the interval is kIdleToWorkRatio times
+/// the duration of that refresh.
 constexpr int kMinRefreshIntervalMs = 100;
 constexpr int kIdleToWorkRatio = 9;
 /// Minimum interval between refreshes in a lab, which produces many frames per second.
@@ -304,8 +304,8 @@ ViewCellDetails MemberViewsModel::cellDetails(int row, int column) const {
 }
 
 /// Finds the earliest report that the node is suspect or dead. Gossip usually arrives before a poll
-/// shows the change. A member list counts only if its entry has changed, since otherwise the state
-/// may predate monitoring.
+/// shows the change. An observer's member list counts as a report only if the node's entry in it
+/// has changed. An unchanged entry may date from before monitoring began.
 void MemberViewsModel::findFirstReport(std::size_t member, ViewCellDetails& details) const {
     std::optional<base::Instant> first;
     const auto consider = [&](const std::string& reporter, base::Instant at, bool viaGossip) {

@@ -44,11 +44,12 @@ struct ViewCellDetails {
     QString partialReason;
 };
 
-/// Model of the member view matrix. Rows are nodes, with disagreements first and then by partition
-/// group. Columns are observers by group, with those that differ most from the majority first.
-/// Sorting runs on the task executor, less often for larger clusters, so the work on the GUI thread
-/// does not depend on the number of cells. Kept as one class because rows, columns and cells must
-/// change in one step between model signals.
+/// Model of the member view matrix. Each row is a node. Disputed nodes come first and are ordered
+/// by partition group. Each column is an observer. Columns are ordered by partition group, and
+/// observers that differ most from the majority come first.
+/// Sorting runs on the task executor, so the work on the GUI thread does not depend on the number
+/// of cells. Larger clusters are sorted less often. Kept as one class because rows, columns and
+/// cells must change in one step between model signals.
 class MemberViewsModel final : public QObject {
     Q_OBJECT
 
@@ -97,8 +98,8 @@ public:
     }
     /// Returns the time of the observer's last response, in milliseconds since the epoch.
     qint64 answeredAt(int column) const;
-    /// Returns the time from which ages are measured. This is `wall`, except in a lab, where all
-    /// views are current and the time of the latest one is used.
+    /// Returns the time from which ages are measured, which is normally `wall`. In a lab, all
+    /// member views are current, so the time of the latest view is returned instead.
     qint64 referenceTime(qint64 wall) const;
     ViewCellDetails cellDetails(int row, int column) const;
     /// Returns the partition groups: two or more, or none if the cluster is not partitioned.

@@ -102,7 +102,8 @@ void arrangeColumns(MemberViewsSnapshot& snapshot, const std::vector<DisputedNod
     }
 }
 
-/// Orders disputed nodes like their own columns, so that partition groups lie on the diagonal.
+/// Builds the row order. Disputed nodes come first, in the order in which they appear as observer
+/// columns, so that partition groups form blocks on the diagonal.
 void arrangeRows(MemberViewsSnapshot& snapshot, const std::vector<DisputedNode>& disputed) {
     std::vector<bool> differs(snapshot.status->matrix.members().size(), false);
     for (const DisputedNode& node : disputed) {

@@ -26,9 +26,9 @@ struct PartitionBlock {
 struct MemberViewsSnapshot {
     /// Never null.
     diagnosis::ClusterStatusRef status = std::make_shared<const diagnosis::ClusterStatus>();
-    /// Indices into the status's view matrix: the node of each row, the observer of each column,
-    /// and the node index of each column's observer. Rows and columns of one partition group are
-    /// adjacent.
+    /// Indices into the view matrix of `status`. `rows` holds the node of each row, and `columns`
+    /// holds the observer of each column. `columnRows` holds the index that each column's observer
+    /// has as a node. The rows of one partition group are adjacent, and so are its columns.
     std::vector<std::size_t> rows;
     std::vector<std::size_t> columns;
     std::vector<std::optional<std::size_t>> columnRows;

@@ -87,7 +87,8 @@ QString lastSeenToolTip(const Node& node, qint64) {
                          : NodeColumns::tr("Nothing of its own was heard yet");
 }
 
-/// Uses ">" to fit the narrow column. The tool tip explains it.
+/// Formats the time that the node has spent in its state. If the state may have begun earlier, the
+/// text starts with ">", which fits the narrow column. The tool tip explains the sign.
 QString ageText(const Node& node, qint64 now) {
     return (node.sinceIsUpperBound ? QStringLiteral("> ") : QString()) +
            TextFormat::duration(std::max<qint64>(0, now - node.since));
@@ -114,7 +115,8 @@ QString makeEqualsTerm(const char* field, const QString& value) {
     return makeFilterTerm(QLatin1String(field), QStringLiteral(":"), value);
 }
 
-/// Rounds down, so that the term still matches the node from which the value came.
+/// Builds a filter term of the form "field>=value". The value is rounded down, so that the term
+/// still matches the node from which the value came.
 QString makeAtLeastTerm(const char* field, std::optional<double> value) {
     return value ? makeFilterTerm(QLatin1String(field), QStringLiteral(">="),
                                   QString::number(std::floor(*value * 10) / 10, 'f',
@@ -122,7 +124,8 @@ QString makeAtLeastTerm(const char* field, std::optional<double> value) {
                  : QString();
 }
 
-/// Role fields are derived from tags and may be missing, so the filter searches the tags.
+/// Builds the filter term for a role column, such as Type or Datacenter. These values are derived
+/// from tags and may be missing, so the term searches the tags.
 template <std::string apps::MemberRole::*Part>
 QString roleFilter(const Node& node, qint64 now) {
     return makeFilterTerm(QStringLiteral("tags"), QStringLiteral("~"), roleText<Part>(node, now));

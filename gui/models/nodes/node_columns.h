@@ -29,8 +29,8 @@ struct NodeColumn {
     Text accessibleText = nullptr;
     /// Numeric sort key. If null, the column is sorted by `text` in natural order.
     double (*sortKey)(const NodeRecord& record) = nullptr;
-    /// Returns a filter term that matches similar nodes; for a measurement, nodes with the same or
-    /// a worse value. Null if the column cannot be filtered.
+    /// Returns a filter term that matches similar nodes. For a measurement, the term matches nodes
+    /// with the same or a worse value. Null if the column cannot be filtered.
     Text filter = nullptr;
 };
 

@@ -89,7 +89,8 @@ struct NodeRecord {
     std::optional<qint64> lastSeen;
     /// Member status in a Serf cluster: alive, leaving, left or failed.
     QString serfStatus;
-    /// Status from the diagnosis engine. Unset in a lab, where the viewpoint's own state is shown.
+    /// Status from the diagnosis engine. Unset in a lab, which shows the state reported by the
+    /// selected viewpoint node instead.
     std::optional<diagnosis::MemberStatus> memberStatus;
     /// True if the record comes from a session in Observe mode.
     bool isPolled = false;
@@ -108,9 +109,9 @@ struct NodeRecord {
     static constexpr std::size_t kMaxStateSpans = 200;
 
     MemberState state() const { return toMemberState(verdict); }
-    /// Number of responding observers that agree with the verdict, and their total number. Both are
-    /// 0 if there are no observers, or if the local node has just left and no poll has confirmed
-    /// that.
+    /// agreeingCount() returns the number of responding observers that agree with the verdict.
+    /// observerCount() returns the number of all responding observers. Both return 0 if there are
+    /// no observers, or if the local node has just left and no poll has confirmed the leave yet.
     int agreeingCount() const {
         return hasCurrentVerdict() ? static_cast<int>(memberStatus->agreeing()) : 0;
     }

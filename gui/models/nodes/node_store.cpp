@@ -176,7 +176,8 @@ void NodeStore::handle(const events::EventRecord&, const events::ConnectionState
     }
 }
 
-/// After a refused join, a node with the local node's name is usually the owner of that name.
+/// Returns true if `record` describes the local node. After a refused join, a record with the local
+/// node's name usually describes another node that already uses that name.
 bool NodeStore::isLocalNode(const NodeRecord& record) const {
     return isLocalName(record.name) &&
            !(m_isRefused && record.memberStatus && !record.memberStatus->isSwimscope());
@@ -222,8 +223,8 @@ void NodeStore::handle(const events::EventRecord& report, const events::MemberLi
             continue;
         }
         if (viewpointChanged) {
-            // After a viewpoint change, an unlisted node is unknown to the viewpoint rather than
-            // reaped.
+            // The viewpoint has just changed. A node that the new viewpoint does not list is
+            // unknown to it, so remove the record instead of marking it as reaped.
             markForRemoval(i);
         } else if (!record.reapedAt) {
             record.reapedAt = wallTime(report);
@@ -486,8 +487,8 @@ void NodeStore::handle(const events::EventRecord&, const events::StatusUpdated& 
         NodeRecord& record =
             findOrCreate(status.name(), status.nodeVerdict(), toWallTime(status.since()));
         m_recordIndices.push_back(static_cast<int>(&record - m_records.data()));
-        // The local node is authoritative about its own leave. Peers may still list an earlier
-        // instance as left.
+        // Only the local node's own events determine whether it has left. Peers may still list an
+        // earlier instance of the local node as left.
         if (!record.isLocal || (!m_hasLeft && status.verdict() != diagnosis::Verdict::Left)) {
             applyStatus(record, status);
         }

@@ -19,9 +19,10 @@ namespace swimscope::gui {
 qint64 wallTime(const events::EventRecord& report);
 
 /// Stores the records behind the node table, applies events to them and tracks what changed. Node
-/// states come from the engine's status updates. A lab has none, so the viewpoint node's events are
-/// used instead. Round-trip times and suspicion deadlines come from the local node's events. Kept
-/// as one class because each record needs a single owner, whichever kind of event changes it.
+/// states come from the engine's status updates. A lab sends no status updates, so its states come
+/// from the events of the viewpoint (the node whose member list is displayed). Round-trip times and
+/// suspicion deadlines come from the local node's events. Kept as one class because each record
+/// needs a single owner, whichever kind of event changes it.
 class NodeStore {
 public:
     /// Flags for the fields whose changes are highlighted in the table.
@@ -156,7 +157,8 @@ private:
     bool m_viewpointChanged = false;
     /// Running state of each demo node, including those that the local node has not discovered yet.
     QHash<QString, bool> m_demo;
-    /// Latest status. Its members are compared by pointer with those of the next one.
+    /// Latest cluster status. To detect changes, its member objects are compared by pointer with
+    /// those of the next status.
     diagnosis::ClusterStatusRef m_status;
     /// Record index for each member of m_status, or -1 if the record was removed.
     std::vector<int> m_recordIndices;

@@ -15,7 +15,8 @@ namespace {
 
 /// Maximum number of recent samples per node used to compute the sparkline scale.
 constexpr std::size_t kScaleSamples = 60;
-/// Maximum total number of samples, so that 10,000 nodes cost no more than a few hundred.
+/// Maximum total number of samples, so that computing the scale is no slower for 10,000 nodes than
+/// for a few hundred nodes.
 constexpr std::size_t kScaleBudget = 20000;
 /// Maximum number of nodes scanned for filter completions, and of values offered per tag.
 constexpr int kVocabularyNodes = 2000;

@@ -244,8 +244,9 @@ void NodeTableModel::flush() {
         recount();
         Q_EMIT countsChanged();
     }
-    // External lab nodes can create any number of names, so limit the reaped records. Removing a
-    // quarter at once avoids a full table scan for each new one.
+    // External nodes in a lab can introduce any number of node names, so limit the number of reaped
+    // records. Removing a quarter of them at once avoids a full table scan for each newly reaped
+    // node.
     if (m_counts.reaped > kMaxReaped && !m_store.hasClusterStatus()) {
         remove(m_store.oldestReaped(m_counts.reaped - kMaxReaped * 3 / 4));
     }

@@ -16,9 +16,10 @@
 namespace swimscope::gui {
 
 /// Table model of the cluster's nodes. It sorts and filters with its own index, because proxy
-/// models stall at tens of thousands of rows. The bridge pushes events to it. By default, suspect
-/// and dead nodes come first and nodes that left come last, with ties sorted by name. Kept as one
-/// class because rows, order and filter must change in one step between model signals.
+/// models stall at tens of thousands of rows. Events are pushed to the model through apply(). By
+/// default, suspect and dead nodes come first and nodes that left come last, with ties sorted by
+/// name. Kept as one class because rows, order and filter must change in one step between model
+/// signals.
 class NodeTableModel final : public QAbstractTableModel {
     Q_OBJECT
 
@@ -27,7 +28,7 @@ public:
         StateColumn,
         Name,
         Address,
-        Type,  ///< Type to Segment mirror `consul members`.
+        Type,  ///< This column and the next three match `consul members`.
         Build,
         Datacenter,
         Segment,
@@ -93,13 +94,14 @@ public:
     /// true.
     void fadeHighlights();
     bool hasHighlights() const { return !m_highlighted.isEmpty() || !m_fading.isEmpty(); }
-    /// Suspends re-sorting, which is done while the pointer is over the table.
+    /// Suspends or resumes re-sorting. The view suspends it while the pointer is over the table.
     void setOrderFrozen(bool frozen);
 
     /// Returns the time since which no node has responded, in milliseconds since the epoch. The
     /// displayed data dates from then.
     std::optional<qint64> connectionLostSince() const { return m_store.connectionLostSince(); }
-    /// Returns true if a Consul or Nomad node supplies data for this column (Type to Segment).
+    /// Returns true if a Consul or Nomad node supplies data for `column`, which is Type, Build,
+    /// Datacenter or Segment.
     bool hasColumnData(int column) const { return m_counts.populatedColumns.contains(column); }
 
     /// Returns the number of records, including reaped and filtered-out nodes.
@@ -129,8 +131,8 @@ private:
     void flush();
     void addHighlights(const ChangedCells& values);
     void emitHighlightsChanged(const ChangedCells& cells);
-    /// Returns the rows that still match the filter in their current order, followed by touched
-    /// records that now match.
+    /// Returns the records to display without re-sorting. Visible records that still match the
+    /// filter keep their order. Records in `touched` that have started to match are appended.
     std::vector<int> visibleRecords(const std::vector<int>& touched) const;
     bool visibilityChanged(const std::vector<int>& touched) const;
     std::vector<int> allRecords() const;
@@ -171,7 +173,7 @@ private:
     struct Counts {
         std::array<int, kMemberStates.size()> states{};
         int reaped = 0;
-        /// Columns from Type to Segment for which some node has data.
+        /// The product columns (Type, Build, Datacenter and Segment) for which some node has data.
         QSet<int> populatedColumns;
     };
     Counts m_counts;

@@ -13,8 +13,8 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Groups observers by whether they list the node and in which state. All that do not list it share
-/// one key.
+/// Key for grouping observers: whether the observer lists the node, and in which state. All
+/// observers that do not list the node share one key.
 using StateKey = std::pair<bool, poller::ReportedState>;
 
 StateKey makeStateKey(const ReportedStateRow& entry) {

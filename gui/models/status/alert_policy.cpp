@@ -10,8 +10,8 @@ namespace {
 using diagnosis::CauseCode;
 using diagnosis::Severity;
 
-/// Suspect nodes cause an alert when at least one node in kSuspectRatioDivisor, and at least
-/// kMinSuspects nodes, are suspect.
+/// An alert is raised when at least 1 / kSuspectRatioDivisor of all nodes are suspect and there are
+/// at least kMinSuspects suspect nodes.
 constexpr std::size_t kSuspectRatioDivisor = 10;
 constexpr std::size_t kMinSuspects = 3;
 

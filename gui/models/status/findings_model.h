@@ -28,7 +28,7 @@ public:
         NodesRole,
         /// bool: the finding is active, and the address of one of its nodes is unknown.
         AddressUnknownRole,
-        /// DeadNodes of an active finding.
+        /// DeadNodes: the dead nodes that an active finding names.
         DeadNodesRole,
         /// See ClusterStatus::isAcknowledged().
         AcknowledgedRole,

@@ -80,7 +80,7 @@ bool SessionStatus::noticeIsError() const {
 }
 
 const diagnosis::EndpointDiagnosis* SessionStatus::failure() const {
-    // Seeds no longer matter once peers list the local node.
+    // Once peers list the local node, failures to reach a seed are no longer reported.
     const bool joined = m_connectionState.kind == events::ConnectionState::Kind::Joined;
     return m_failures.empty() || joined ? nullptr : &m_failures.begin()->second;
 }
@@ -238,7 +238,8 @@ bool SessionStatus::handle(const events::EventRecord& report, const events::Node
 }
 
 bool SessionStatus::handle(const events::EventRecord&, const events::SessionEnded& event) {
-    // For a requested leave, the bridge reports the end separately, and no notice is needed.
+    // If the user requested the leave, the end of the session is reported separately, and no notice
+    // is needed.
     if (m_phase == Phase::Leaving) {
         return false;
     }
@@ -280,7 +281,8 @@ bool SessionStatus::handle(const events::EventRecord&, const swim::NameTaken& ev
 }
 
 bool SessionStatus::handle(const events::EventRecord& report, const poller::FetchSucceeded& event) {
-    // A node whose join was refused also polls the cluster, but stays in its phase.
+    // The cluster is also polled after a refused join. In that case the session phase does not
+    // change.
     advancePhase(isObserving() ? Phase::Observing : m_phase);
     m_encrypted = event.view->encrypted;
     m_tcpOnly = event.view->tcpOnly;

@@ -24,8 +24,9 @@ class SessionStatus final : public QObject {
     Q_OBJECT
 
 public:
-    /// Joined means that the local node is running; connectionState() shows whether peers list it.
-    /// Observing is the equivalent in Observe mode and means that a node has responded.
+    /// Joined means that the local node is running. Use connectionState() to find out whether peers
+    /// list it. Observing is the equivalent of Joined in Observe mode and means that a node has
+    /// responded.
     enum class Phase { Offline, Starting, Joined, Leaving, Ended, Observing };
 
     explicit SessionStatus(QObject* parent = nullptr);
@@ -43,8 +44,9 @@ public:
     /// Returns the time since which no node has responded, in milliseconds since the epoch, or 0
     /// while connected.
     qint64 connectionLostSince() const { return m_connectionLostSince; }
-    /// The number of responding observers, and the oldest of their latest response times in
-    /// milliseconds since the epoch.
+    /// observerCount() returns the number of responding observers. oldestResponseTime() takes the
+    /// latest response of each observer and returns the oldest of these times, in milliseconds
+    /// since the epoch.
     int observerCount() const { return static_cast<int>(m_responseTimes.size()); }
     qint64 oldestResponseTime() const;
     QString nodeName() const;

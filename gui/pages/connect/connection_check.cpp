@@ -125,7 +125,8 @@ void ConnectionCheck::updateButton() {
                            : !m_form.validationError().isEmpty() ? m_form.validationError()
                            : m_form.settings().seeds.isEmpty()   ? tr("There is no address to test")
                                                                  : QString();
-    // Also update the note if it still shows a reason that no longer applies.
+    // The note shows why the test button is disabled. Update it if there is a reason now, or if it
+    // still shows an earlier reason.
     const bool updateNote = !reason.isEmpty() || m_note->text() == m_start->toolTip();
     m_start->setEnabled(reason.isEmpty());
     m_start->setToolTip(reason.isEmpty() ? tr("Reads from each seed; nothing is announced")

@@ -111,7 +111,8 @@ void ConnectionDialog::editProfile(const ClusterProfile& profile) {
     m_check->reset();
     m_form->fill(profile);
     if (const ClusterProfile* saved = m_store.find(profile.id)) {
-        // Compare against the stored profile so that changes passed in by the caller can be saved.
+        // Use the stored profile as the baseline. Any changes that the caller made to `profile`
+        // then count as unsaved edits and can be saved.
         const auto keys = profile.settings.keys;
         m_baseline = *saved;
         m_baseline.settings.keys = keys;

@@ -324,7 +324,8 @@ void ConnectionForm::validate() {
     const QString empty = !seeds.value.isEmpty() ? QString()
                           : joins ? tr("Empty starts a cluster of one that others can join")
                                   : tr("Reading begins at a member: give an address");
-    // An empty field blocks connecting but is not marked as an error.
+    // Outside Join mode, an empty seeds field prevents connecting, but the field is not marked as
+    // invalid.
     if (setFieldStatus(Field::Seeds, seeds.error, empty) && !joins) {
         m_validationError = empty;
     }

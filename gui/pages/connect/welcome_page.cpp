@@ -31,8 +31,8 @@ constexpr int kMinRecentRows = 2;
 constexpr std::array kDemoSizes = {3, 5, 20};
 constexpr std::array kLabSizes = {3, 20, 200};
 
-/// Creates a card's icon. An inert button keeps the icon in the theme's color without needing a
-/// custom label class.
+/// Creates a card's icon. The icon is a non-interactive button, because a button keeps its icon in
+/// the theme's color. A label would need a custom class for that.
 QPushButton* makeCardIcon(QWidget* parent, const QString& name) {
     auto* button = makeButton(parent, name + QStringLiteral("CardIcon"), "flat");
     button->setIcon(icon(name, IconTone::Accent));
@@ -52,8 +52,8 @@ QHBoxLayout* makeTitleRow(QWidget* iconWidget, QLabel* title) {
     return row;
 }
 
-/// Label that shrinks to leave space for its neighbors. It elides in the middle, because the ends
-/// distinguish names.
+/// Label that shrinks to leave space for its neighbors. It elides the middle of the text, because
+/// names usually differ at the start or the end.
 class ElidedNameLabel final : public QLabel {
 public:
     using QLabel::QLabel;

@@ -242,7 +242,8 @@ TablePage::RowContext ConnectivityPage::rowContext() const {
 
 void ConnectivityPage::tick(qint64 now) {
     if (!isVisible()) {
-        return;  // The selection of a hidden page may be stale. showEvent() calls refresh().
+        // The selection may be stale while the page is hidden. showEvent() refreshes the page.
+        return;
     }
     m_now = now;
     showPair();

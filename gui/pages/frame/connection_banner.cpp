@@ -228,7 +228,8 @@ QString ConnectionBanner::description(const QString& localName) const {
     return tr("no cluster is touched");
 }
 
-/// Describes the local node's membership: first how many peers list it, then the consequences.
+/// Describes the local node's membership. The text states how many peers list the local node, and
+/// that they probe it and will notice when it leaves.
 QString ConnectionBanner::membershipText(const QString& name) const {
     const events::ConnectionState& state = m_status.connectionState();
     const QString since = TextFormat::shortTime(m_status.connectionStateSince());

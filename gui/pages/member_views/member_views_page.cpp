@@ -145,7 +145,8 @@ TablePage::RowContext MemberViewsPage::rowContext() const {
 
 void MemberViewsPage::tick(qint64 now) {
     if (!isVisible()) {
-        return;  // The selection of a hidden page may be stale. showEvent() calls refresh().
+        // The selection may be stale while the page is hidden. showEvent() refreshes the page.
+        return;
     }
     m_now = m_model.referenceTime(now);
     m_matrix->tick(m_now);

@@ -34,8 +34,8 @@ constexpr int kEditorHeight = 112;
 constexpr int kCompactEditorHeight = 52;
 constexpr int kMinEditorHeight = 40;
 constexpr int kLabelWidth = 72;
-/// Minimum page heights, in pixels at 100% zoom, for the large payload editor and for a separate
-/// delivery row.
+/// Page height thresholds, in pixels at 100% zoom. The large payload editor needs at least
+/// kTallPageHeight. A separate row for the delivery options needs at least kShortPageHeight.
 constexpr int kTallPageHeight = 560;
 constexpr int kShortPageHeight = 340;
 
@@ -275,7 +275,8 @@ QString MessageComposer::recipientError() const {
                              : std::set{m_applications.value(m_nodes->currentText())};
     const QByteArray bytes = payload().value_or(QByteArray());
     for (const Application application : recipients) {
-        // validationError() reports an empty message separately, because it is not an input error.
+        // Skip an empty message if the recipient accepts text. An empty message is not an input
+        // error, so validationError() reports it separately.
         const bool acceptsText = application == Application::Unknown ||
                                  application == Application::Swimscope ||
                                  application == Application::SwimscopeOnSerf;
@@ -316,7 +317,7 @@ int MessageComposer::encodedSize(const QByteArray& payload) const {
     }
     apps::SerfSlotEvent event{m_event->name().toStdString(), base::toBytes(toBytesView(payload))};
     if (isConsulEvent()) {
-        // Every event ID has the same length.
+        // A fixed seed is enough to compute the size, because every event ID has the same length.
         base::Random random(1);
         event = apps::encodeConsulEvent(apps::makeConsulEventId(random), event.name, event.payload);
     }

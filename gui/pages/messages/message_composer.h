@@ -44,9 +44,9 @@ public:
     /// event, which is always broadcast.
     void setTarget(const QString& node, const QString& event = {});
     void setContent(const QByteArray& payload);
-    /// Enables or disables sending. `reason` explains why sending is disabled: the connection
-    /// banner has locked it, or there is no session. `unlockLabel` is the text of the button that
-    /// resolves this; empty hides the button.
+    /// Enables or disables sending. `reason` explains why sending is disabled: either it is locked
+    /// in the connection banner, or there is no session. `unlockLabel` is the text of the button
+    /// that enables sending. An empty label hides the button.
     void setAllowed(bool allowed, const QString& reason, const QString& unlockLabel = {});
     /// Sets the size limits without and with the Swimscope envelope.
     void setPayloadLimits(const MessageSizeLimits& raw, const MessageSizeLimits& envelope);

@@ -197,8 +197,8 @@ void NodeDetailsView::showRecord(const NodeRecord& record) {
     showBanner(record);
     m_roundTrip->showNode(record, m_now);
     m_strip->setHistory(record.history, m_now);
-    // Count only suspicions in the state history; a suspicion by one of many observers is not part
-    // of it.
+    // Count only the suspicions in the state history. The history does not include a suspicion that
+    // only one of many observers reported.
     const int suspicions = m_strip->suspicionCount();
     m_historyNumbers->setText(suspicions > 0 ? tr("%n suspicion(s)", nullptr, suspicions)
                                              : QString());

@@ -24,8 +24,8 @@ public:
     explicit NodeDetailsView(const NodeTableModel& model, QWidget* parent = nullptr);
     void setNode(const QString& name);
     QString node() const { return m_node; }
-    /// Sets the reasons why pinging is unavailable and why nothing can be sent at all. An empty
-    /// string means available.
+    /// `noPing` is the reason why pinging is unavailable. `noSession` is the reason why nothing can
+    /// be sent at all. An empty string means that the action is available.
     void setUnavailableReasons(const QString& noPing, const QString& noSession) {
         m_noPingReason = noPing;
         m_noSessionReason = noSession;

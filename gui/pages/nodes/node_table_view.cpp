@@ -78,8 +78,8 @@ NodeTableView::NodeTableView(QWidget* parent) : QTableView(parent) {
 
 void NodeTableView::setNodeModel(NodeTableModel* model) {
     m_model = model;
-    // Enabling sorting sorts immediately, so first select the model's default order (unhealthy
-    // nodes first).
+    // setSortingEnabled(true) sorts immediately, so set the sort indicator to the model's default
+    // order (unhealthy nodes first) before calling it.
     setSortingEnabled(false);
     setModel(model);
     horizontalHeader()->setSortIndicator(NodeTableModel::StateColumn, Qt::AscendingOrder);
@@ -122,7 +122,8 @@ void NodeTableView::fitColumns() {
         }
         setColumnWidth(kSuspectedBy, defaultWidth(kSuspectedBy) + qMax(0, spare) / 2);
     }
-    // Qt stretches the last column when the table is resized, but not when other columns are.
+    // Resize the last column explicitly. Qt stretches it when the table is resized, but not when
+    // another column is resized.
     const int otherWidth = header.length() - columnWidth(last);
     setColumnWidth(last, qMax(header.minimumSectionSize(), viewport()->width() - otherWidth));
     m_fitting = false;

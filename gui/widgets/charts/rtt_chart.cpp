@@ -27,8 +27,8 @@ QString spanText(qint64 span) {
     return span < 2 * kMinSpan ? RttChart::tr("%1 s").arg(span / 1000) : TextFormat::duration(span);
 }
 
-/// Formats an axis label. Six digits avoid exponents, because round trips take at most a few
-/// seconds.
+/// Formats an axis label in milliseconds. Round trips take at most a few seconds, so six
+/// significant digits are enough to avoid scientific notation.
 QString axisText(double milliseconds) {
     constexpr int kDigits = 6;
     return QLocale().toString(milliseconds, 'g', kDigits);

@@ -8,7 +8,8 @@
 namespace swimscope::gui {
 namespace {
 
-/// The default color comes first. Each color has a shade that is readable in the dark theme.
+/// Colors available for profiles, with the default first. Each color also has a shade that is
+/// readable in the dark theme.
 constexpr std::array kChoices{&Theme::suspF, &Theme::aliveF, &Theme::s1,
                               &Theme::s2,    &Theme::s3,     &Theme::s5};
 

@@ -45,8 +45,8 @@ public:
         if (size.width() <= side) {
             return drawn;
         }
-        // If the requested size is wider than high, left-align the icon. The rest serves as spacing
-        // before the label.
+        // If the requested area is wider than it is tall, left-align the icon. The remaining width
+        // separates the icon from the label.
         QPixmap wide(size);
         wide.fill(Qt::transparent);
         QPainter painter(&wide);

@@ -16,7 +16,6 @@ QIcon icon(const QString& name, IconTone tone = IconTone::Text);
 /// Renders an icon at `size` logical pixels. Small pixmaps are cached by name, color, size and
 /// device pixel ratio.
 QPixmap iconPixmap(const QString& name, const QColor& color, int size, qreal devicePixelRatio);
-/// Returns the application icon.
 QIcon applicationIcon();
 QColor iconColor(IconTone tone);
 

@@ -12,16 +12,16 @@ namespace {
 constexpr double kBodySize = 13;
 constexpr double kMinPointSize = 10;
 constexpr int kTightLetters = 16;
-/// Names longer than kNameLetters may be elided to that length, including the ellipsis. The last
-/// name in a sentence may shrink to kMinNameLetters.
+/// Minimum lengths of elided names in characters, including the ellipsis. The last name in a
+/// sentence may be shortened to kMinNameLetters, and all other names to kNameLetters.
 constexpr int kNameLetters = 12;
 constexpr int kMinNameLetters = 4;
-/// Scripts without spaces start at this code point. Other characters embedded in them may form a
-/// name.
+/// First code point of the scripts that are written without spaces, such as Chinese. In such text,
+/// a run of characters below this code point is a separate word and may be a name.
 constexpr char16_t kFirstIdeograph = 0x2E80;
 
-/// Returns whether a token is probably a name, address or key: it is long and contains non-letters,
-/// ignoring surrounding punctuation.
+/// Returns whether a token is probably a name, address or key. Such a token is long and contains a
+/// non-letter. The first and last characters are ignored because they may be punctuation.
 bool isName(QStringView token) {
     return token.size() > kNameLetters &&
            std::any_of(token.begin() + 1, token.end() - 1, [](QChar c) { return !c.isLetter(); });
@@ -97,8 +97,8 @@ QString elideMiddle(const QString& text, const QFont& font, int width) {
     const QFontMetrics metrics(font);
     const qsizetype dot = text.indexOf(QLatin1Char('.'));
     const QString last = text.mid(text.lastIndexOf(QLatin1Char('.')) + 1);
-    // A name that ends in a number is identified by that number, so its dots do not indicate a
-    // domain.
+    // Treat the text as a hostname with a domain only if the part after the last dot consists of
+    // letters. A trailing number identifies the node and must not be dropped as a domain.
     const bool hasDomain =
         dot > 0 && text.front().isLetter() && !text.contains(QLatin1Char(' ')) &&
         std::all_of(last.begin(), last.end(), [](QChar c) { return c.isLetter(); });
@@ -130,7 +130,8 @@ QString elideText(const QString& text, const QFont& font, int width) {
     for (const QString& token : std::as_const(tokens)) {
         left -= isName(token) ? 0 : metrics.horizontalAdvance(token);
     }
-    // Earlier names identify the subject of the sentence, so they take priority over its end.
+    // The first names in a sentence identify its subject. Keep at least kNameLetters characters of
+    // them, even if the end of the sentence must then be cut off.
     for (QString& token : tokens) {
         if (isName(token)) {
             const int minimum =
@@ -141,7 +142,7 @@ QString elideText(const QString& text, const QFont& font, int width) {
             --names;
         }
     }
-    // The cut may directly follow the ellipsis of a name.
+    // If the sentence is cut right after an elided name, merge the two adjacent ellipses.
     return metrics.elidedText(tokens.join(QString()), Qt::ElideRight, width)
         .replace(QString(2, QChar(0x2026)), QChar(0x2026));
 }

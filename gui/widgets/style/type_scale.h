@@ -25,11 +25,12 @@ QFont typeFont(TypeRole role);
 /// Raises the application font to at least 10 pt. Bare X servers default to less than the layout
 /// needs.
 void applyBodyFont();
-/// Elides a name in the middle to fit `width` pixels. A hostname loses its domain first, because
-/// other nodes share it.
+/// Elides a name in the middle to fit `width` pixels. The domain of a hostname is removed first,
+/// because it does not distinguish one node from another.
 QString elideMiddle(const QString& text, const QFont& font, int width);
-/// Elides a sentence to fit `width` pixels. Names in it are shortened first, as long as they stay
-/// distinguishable, and only then is the end cut off. A single word is treated as a name.
+/// Elides a sentence to fit `width` pixels. Names in the sentence are shortened first, but kept
+/// long enough to be distinguishable. If the sentence still does not fit, its end is cut off. A
+/// single word is treated as a name.
 QString elideText(const QString& text, const QFont& font, int width);
 
 }  // namespace swimscope::gui

@@ -14,7 +14,7 @@ namespace {
 
 constexpr char kDesignHeight[] = "designHeight";
 
-/// Returns the widgets that have an explicit font size, with that font scaled by `ratio`. These
+/// Returns each widget that has an explicit font size, mapped to its font scaled by `ratio`. These
 /// widgets do not follow the application font.
 QHash<QWidget*, QFont> explicitFonts(double ratio) {
     QHash<QWidget*, QFont> found;

@@ -27,7 +27,8 @@ public:
     using QApplication::QApplication;
     bool notify(QObject* receiver, QEvent* event) override;
 
-    /// Records the paint times and paint intervals of `painted` separately, and resets all samples.
+    /// Starts recording the paint times and paint intervals of the widget `painted`. Discards all
+    /// earlier samples.
     void trackPaints(const QWidget* painted);
     void resetSamples();
     /// Runs the event loop for the given time.

@@ -10,7 +10,7 @@
 
 #include "engine/apps/app_node.h"
 
-/// An AppNode under test, with its address and event log.
+/// Test helpers that run AppNodes on an in-memory network and log their events.
 namespace swimscope::apps {
 
 using namespace std::chrono_literals;

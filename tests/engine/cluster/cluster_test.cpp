@@ -220,7 +220,7 @@ TEST(Cluster, RespondsToPingsWithoutDispatch) {
     TestNode b("b", {a->address()});
     ASSERT_TRUE(
         dispatchUntil({&a, &b}, [&] { return a.joined.size() == 2 && b.joined.size() == 2; }));
-    // b never dispatches, but must still respond to pings from a.
+    // Node "b" never dispatches its events, but it must still respond to pings from node "a".
     int answered = 0;
     a->every(10ms, [&] {
         a->ping("b", [&answered](const OperationResult& result) { answered += result.ok ? 1 : 0; });
@@ -329,8 +329,8 @@ std::vector<int> inheritableFds() {
 
 TEST(Cluster, AllDescriptorsAreCloseOnExec) {
     const std::vector<int> before = inheritableFds();
-    // An unresponsive seed keeps an outbound stream open, and an idle client keeps an inbound one
-    // open.
+    // Keep two TCP connections open: an outbound connection to an unresponsive seed, and an inbound
+    // connection from an idle client.
     const int seed = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     sockaddr_in at{AF_INET, 0, {htonl(INADDR_LOOPBACK)}, {}};
     auto* address = reinterpret_cast<sockaddr*>(&at);
@@ -345,7 +345,8 @@ TEST(Cluster, AllDescriptorsAreCloseOnExec) {
     at.sin_port =
         htons(static_cast<std::uint16_t>(std::stoi(a->address().substr(host.size() + 1))));
     ASSERT_EQ(::connect(accepted, address, size), 0);
-    // Streams are accepted in order, so the idle one has been accepted once b has joined.
+    // Connections are accepted in order. Once node "b" has joined, the idle client's connection has
+    // therefore been accepted.
     TestNode b("b", {a->address()});
     ASSERT_TRUE(dispatchUntil({&a, &b}, [&] { return b.joined.size() == 2; }));
     EXPECT_EQ(inheritableFds(), before);
@@ -385,7 +386,7 @@ TEST(Cluster, NoticeEscapesControlCharacters) {
 /// time it checks a type.
 void warmUpSanitizer() {
     TestNode first("first");
-    // After the second call, the background thread has completed one loop iteration.
+    // Call members() twice to ensure that the background thread has completed one loop iteration.
     EXPECT_EQ(first->members().size() + first->members().size(), 2u);
     Config second = TestNode::makeConfig("second");
     second.bind = first->address();

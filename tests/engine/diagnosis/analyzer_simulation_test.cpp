@@ -108,8 +108,8 @@ bool blamesMembers(const Finding& finding) {
     return finding.severity != Severity::Info && finding.cause != CauseCode::LinkBroken;
 }
 
-/// Suspicions and refutations travel through the node that reaches both sides, so no single node is
-/// at fault.
+/// Two groups cannot reach each other, but one node reaches both and relays their suspicions and
+/// refutations. No finding may blame a single node.
 TEST(AnalyzerSimulation, BridgedPartitionBlamesNoNode) {
     std::size_t evaluations = 0;
     std::size_t wrong = 0;
@@ -153,8 +153,8 @@ TEST(AnalyzerSimulation, KilledMemberBecomesSuspectThenDead) {
         })) << analysis.dump();
         EXPECT_EQ(takeVerdictChanges(analysis.analyzer, "n-0005"),
                   (std::vector{Change::Kind::Suspected, Change::Kind::Died}));
-        // The port refuses connections, so the suspicions become evidence instead of separate
-        // findings.
+        // The node's port refuses connections, so the node is reported as dead. The suspicions are
+        // evidence for that finding and are not reported separately.
         EXPECT_TRUE(analysis.waitForFinding(CauseCode::Dead, "n-0005", 30s)) << analysis.dump();
         EXPECT_TRUE(analysis.status().find("n-0005")->history()->firstSuspicion) << analysis.dump();
         EXPECT_FALSE(analysis.status().find("n-0005")->suspectedBy().empty()) << analysis.dump();

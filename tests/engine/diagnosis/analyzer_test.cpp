@@ -20,8 +20,8 @@ using test::ViewBuilder;
 const std::vector<std::string> kLeft = {"db-1", "db-2", "db-3", "db-4"};
 const std::vector<std::string> kRight = {"web-1", "web-2", "web-3"};
 
-/// Polls a cluster partitioned into four and three nodes. `change` sets how each side reports a
-/// node of the other.
+/// Polls a cluster that is partitioned into groups of four and three nodes. `change` is called for
+/// each member view and each node of the opposite group, and sets how the view reports that node.
 void partition(AnalyzerFixture& scenario,
                const std::function<void(ViewBuilder&, const std::string&)>& change) {
     for (const auto* side : {&kLeft, &kRight}) {
@@ -530,8 +530,8 @@ TEST(Analyzer, UdpBlockedKeepsStartTimeAfterFailedFetch) {
     EXPECT_NE(scenario.find(CauseCode::UdpBlocked)->since, base::Instant{});
 }
 
-/// The local node has joined a, b and c and probes all three in each round. `probe` is the result
-/// for c.
+/// Scenario in which the local node has joined nodes "a", "b" and "c" and probes all three in each
+/// round. `probe` is the result of probing node "c".
 class JoinedScenario : public AnalyzerFixture {
 public:
     JoinedScenario() {
@@ -637,7 +637,8 @@ TEST(Analyzer, IndirectAckRulesOutBlockedUdp) {
     EXPECT_EQ(scenario.loss(), 1.0);
 }
 
-/// Packet loss measured in Observe mode keeps being updated after a join.
+/// The packet loss is first measured in Observe mode. After a join, the local node's probes must
+/// keep updating it.
 TEST(Analyzer, PacketLossKeepsUpdatingAfterJoin) {
     JoinedScenario scenario;
     for (int i = 0; i < 64; ++i) {
@@ -674,8 +675,8 @@ TEST(Analyzer, PacketLossExpiresWithoutPings) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-/// A node's link results stay valid while its member list can be fetched, even if all pings are
-/// lost.
+/// A node is not considered down while its member list can be fetched, even if all pings to it are
+/// lost. Its connectivity results therefore stay valid.
 TEST(Analyzer, LostPingsAreNotDowntime) {
     AnalyzerFixture scenario;
     for (int i = 0; i < 10; ++i) {
@@ -703,7 +704,8 @@ TEST(Analyzer, EmptyLocalViewDisputesNoMember) {
     }
 }
 
-/// A resumed process answers its queued requests, starting with a TCP ping.
+/// When a hung process resumes, it first answers a queued TCP ping. That single ack must not be
+/// diagnosed as stalled gossip.
 TEST(Analyzer, SingleTcpAckAfterHangIsNotStalledGossip) {
     AnalyzerFixture scenario;
     scenario.pollRound({"a", "b", "c"});
@@ -1365,7 +1367,8 @@ TEST(Analyzer, DetectsStaleLeaveIntentInAnyPollOrder) {
     };
     AnalyzerFixture scenario;
     analysis(scenario);
-    // A one-shot poll is asked to recheck, and the second poll confirms the finding.
+    // After one poll, the analyzer requests another poll at `undecidedUntil`. The second poll
+    // confirms the finding.
     ASSERT_TRUE(scenario.status().undecidedUntil);
     analysis(scenario.wait(*scenario.status().undecidedUntil - scenario.status().at));
     EXPECT_EQ(scenario.count(CauseCode::StaleLeaveIntent), 1u) << scenario.dump();
@@ -1391,7 +1394,8 @@ TEST(Analyzer, RestartsUnderNewNamesAreOneCrashLoop) {
     EXPECT_EQ(scenario.findings()[0].cause, CauseCode::CrashLoop);
 }
 
-/// Stops a2, then adds b1 and b3, with b3 at a2's address. `more` extends the member lists.
+/// Stops node a2 and then adds nodes b1 and b3. Node b3 reuses the address of a2. The `more`
+/// callback can add entries to the member lists.
 void mergeAtReusedAddress(AnalyzerFixture& scenario,
                           const std::function<void(ViewBuilder&)>& more) {
     const auto addAt = [](ViewBuilder& view, const char* name, const char* address) {
@@ -1643,7 +1647,8 @@ TEST(Analyzer, ConsulLanAndWanNamesAreNotDuplicateId) {
     EXPECT_EQ(duplicates({"n1", "n1.dc1", "n2", "n2.dc1"}), (std::vector<std::string>{"n1", "n2"}));
 }
 
-/// Polls n1 and n2, which list n3 as dead at `ip`. This host has that address and refuses.
+/// Polls n1 and n2, which list n3 as dead at `ip`. That IP address also belongs to this host, where
+/// connections to the port of n3 are refused.
 void refuseAtLocalAddress(AnalyzerFixture& scenario, const std::string& ip) {
     const base::Endpoint address = *base::Endpoint::parse(ip + ":4648");
     scenario.analyzer().addLocalAddresses({address.ip});

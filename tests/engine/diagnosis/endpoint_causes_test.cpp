@@ -40,7 +40,7 @@ TEST(EndpointCauses, EverySymptomHasACause) {
     for (int i = 0; i <= static_cast<int>(VersionConflict); ++i) {
         const auto symptom = static_cast<EndpointSign>(i);
         if (symptom == NoAck) {
-            continue;  // NoAck never occurs without a sign from the TCP check.
+            continue;  // NoAck never occurs alone. The TCP check always adds another symptom.
         }
         for (const EndpointSigns& extra : {EndpointSigns{}, EndpointSigns{NoAck},
                                            EndpointSigns{UdpAck}, EndpointSigns{OtherPort}}) {
@@ -57,7 +57,8 @@ TEST(EndpointCauses, NeverSelectsExcludedCause) {
         {{Unresponsive, UdpAck}, "out-of-handles"},
         {{Unresponsive, NoAck}, "hung"},
         {{Unresponsive, NoAck, TcpAck}, "stuck-callback"},
-        // A send that this host blocks proves nothing about the remote end.
+        // If this host blocks the outgoing packet, the missing ack proves nothing about the remote
+        // node.
         {{Refused, NoAck, Forbidden}, "own-firewall"},
         {{MemberList, NoAck, Forbidden}, "own-firewall"},
         {{Refused, NoAck}, "nothing-listens"},

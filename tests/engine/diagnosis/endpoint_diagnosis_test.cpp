@@ -338,7 +338,7 @@ TEST(EndpointDiagnosis, DetectsClosingTlsServerByClientHello) {
 }
 
 TEST(EndpointDiagnosis, DetectsWaitingTlsServerByClientHello) {
-    // Alertmanager's TLS server behaves this way.
+    // Like Alertmanager's TLS server, the peer responds only to a TLS ClientHello.
     ScriptedPeer peer;
     peer.stream = [](const base::Bytes& request) {
         return request.front() == 0x16 ? hexReply("15030300020228") : StreamResponse{};

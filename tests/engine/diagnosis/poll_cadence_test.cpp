@@ -7,8 +7,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Hundreds of unreachable nodes prolong a round. Responses from its start must not become stale
-/// meanwhile.
+/// Hundreds of unreachable nodes prolong a poll round. Responses received early in the round must
+/// not become stale before the round ends.
 TEST(PollCadence, SlowRoundExtendsStaleTimeout) {
     PollCadence cadence;
     poller::PollProgress progress;

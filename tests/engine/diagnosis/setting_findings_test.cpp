@@ -91,8 +91,8 @@ TEST(SettingFindings, IgnoresRatesDistortedByIndirectPings) {
     }
 }
 
-/// A member that probes every 10 s sends zero or one ping between reverse probes, and more when it
-/// pings on behalf of peers.
+/// A member that probes every 10 s sends zero or one ping between two reverse probes. Indirect
+/// probes on behalf of peers add more pings, so a single sample does not show the probe rate.
 TEST(SettingFindings, AveragesRateOverManySamples) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);

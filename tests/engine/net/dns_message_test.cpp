@@ -67,7 +67,7 @@ TEST(DnsMessage, HandlesSrvQueryAndResponse) {
 }
 
 TEST(DnsMessage, TerminatesOnPointerLoop) {
-    // The pointer refers to the label directly before it.
+    // The compression pointer refers to the label directly before it, which creates a loop.
     const auto found = decodeAnswer(service("000a", "0161 c028"), 7);
     ASSERT_TRUE(found);
     EXPECT_LE(found->services.at(0).host.size(), 300u);

@@ -48,7 +48,8 @@ TEST(KnownMembers, UsesAddressOfHighestIncarnation) {
     EXPECT_EQ(members.findByAddress(nodeAddress(2)), nullptr);
 }
 
-/// A /64 is too large to act as a limit, so IPv6 seeds use a /120.
+/// Polling is limited to the seed's subnet. An IPv6 /64 is too large to be a useful limit, so the
+/// subnet of an IPv6 seed is a /120.
 TEST(KnownMembers, Ipv6SeedSubnetHasSameSizeAsIpv4) {
     const auto parseIp = [](const char* text) { return base::IpAddress::parse(text).value(); };
     KnownMembers members(7946);

@@ -215,8 +215,8 @@ TEST(OutgoingTraffic, PollingDoesNotAffectMemberEvents) {
             cluster = without.get();
         }
         cluster->addListener(&members);
-        // Hangs are excluded, because the poller pings a hung node and its late ack would consume
-        // gossip.
+        // Do not inject hangs. A hung node would ack the poller's pings after resuming, and those
+        // acks would use up gossip retransmissions.
         planFaults(*cluster, /*hangs=*/false);
         if (polled) {
             with->command(PollCluster{{with->addressOf(1)}, 5s});

@@ -154,7 +154,7 @@ TEST(Restart, SameNameAndAddressRejoinsByRefuting) {
             2s))
             << cleanly;
         ASSERT_TRUE(second.hasEvent<SelfRefuted>());
-        // There is no suspecter, because the peers only had a stale record.
+        // `suspectedBy` is empty because the node refuted a stale record, not a suspicion.
         EXPECT_EQ(second.all<SelfRefuted>().front().suspectedBy, "") << cleanly;
         EXPECT_FALSE(second.hasEvent<NameTaken>());
     }

@@ -99,14 +99,16 @@ TEST(Probing, BlockedUdpIsFatalWithoutTcpFallback) {
     EXPECT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<Died>(); }, 60s));
 }
 
-/// Returns true if a passive node learns from the suspecter's ping that it is suspected.
+/// Returns true if a node that initiates no traffic learns of a suspicion against it from the
+/// suspecting node's ping.
 bool pingTriggersRefutation(bool buddySystem) {
     VirtualNetwork network;
     HostConfig config = namedConfig("a");
     config.options.gossipInterval = {};
     config.options.buddySystem = buddySystem;
     Host& a = network.add(config);
-    // b initiates no traffic, so only a's ping can inform it.
+    // Node "b" initiates no traffic, so it can learn of the suspicion only through a ping from node
+    // "a".
     config = namedConfig("b");
     config.options.gossipInterval = {};
     config.options.probeInterval = {};
@@ -132,7 +134,7 @@ TEST(Probing, TcpFallbackCanBeDisabledPerNode) {
     TestCluster pair(2, config);
     pair.network.cutDatagrams(pair.a(), pair.b());
     EXPECT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<Died>(); }, 60s));
-    // b still uses the TCP fallback to probe a.
+    // Node "b" can still probe node "a" through the TCP fallback.
     EXPECT_TRUE(pair.b().hasEvent<UdpBlocked>());
     EXPECT_FALSE(pair.b().hasEvent<Died>());
 }

@@ -10,8 +10,8 @@ TEST(Gossip, BroadcastRespectsRetransmitLimit) {
     ASSERT_TRUE(group.converged);
     group.network.submit(group.a(), Broadcast{base::toBytes(std::string_view("news"))});
     group.network.run(10s);
-    // With six nodes, the Local preset allows two transmissions to random peers, which do not
-    // relay.
+    // With six nodes, the Local preset transmits a broadcast twice, to random peers. The peers do
+    // not relay it.
     std::size_t receivers = 0;
     for (std::size_t i = 1; i < group.hosts.size(); ++i) {
         receivers += group.hosts[i]->hasEvent<MessageReceived>() ? 1 : 0;
@@ -44,7 +44,8 @@ TEST(Gossip, CountsNonEmptyRounds) {
     const auto before = pair.a().node->counters().gossipRounds;
     pair.network.submit(pair.a(), Broadcast{base::Bytes{1}});
     pair.network.run(10s);
-    // The Local preset transmits twice, and there is one peer.
+    // The Local preset transmits a broadcast twice. With only one peer, that takes two gossip
+    // rounds.
     EXPECT_EQ(pair.a().node->counters().gossipRounds - before, 2u);
 }
 

@@ -154,7 +154,7 @@ TEST(StateUpdates, CountsAppliedUpdates) {
     passive.receive(alive("x", 1)).receive(alive("x", 1)).receive(suspect("x", 1, "y"));
     passive.receive(suspect("x", 0, "z")).receive(dead("x", 1, "y")).receive(dead("x", 1, "y"));
     const Counters counters = self.node->counters();
-    EXPECT_EQ(counters.aliveApplied, 2u);  // Includes the local node's alive at startup.
+    EXPECT_EQ(counters.aliveApplied, 2u);  // Includes the local node's own alive message.
     EXPECT_EQ(counters.suspectApplied, 1u);
     EXPECT_EQ(counters.deadApplied, 1u);
 }
@@ -284,7 +284,8 @@ TEST(StateUpdates, EnforcesTableByteLimit) {
     EXPECT_TRUE(self.node->find("late"));
 }
 
-/// The maximum incarnation cannot be refuted, but a peer accepts the node again after reaping it.
+/// A dead message with the maximum incarnation cannot be refuted. The peer accepts the node again
+/// after it has reaped the dead entry.
 TEST(StateUpdates, RecoversFromDeadAtMaxIncarnation) {
     TestCluster pair(3, HostConfig());
     const std::string target = pair.b().node->options().name;

@@ -13,8 +13,8 @@ std::shared_ptr<SharedPools> makeTableExchangePools() {
     return pools;
 }
 
-/// Runs joins, gossip, a failure, an update and a leave. Compression is off so that both forms of
-/// push/pull have the same size.
+/// Runs joins, gossip, a failure, an update and a leave. Compression is off so that a push/pull
+/// counts as the same number of bytes whether it is encoded or passed directly as a member table.
 struct Scenario {
     VirtualNetwork network;
     std::vector<Host*> hosts;
@@ -87,7 +87,8 @@ TEST(NodeTables, MergeVetoRejectsTable) {
     TwoNodes two(namedConfig("a"), namedConfig("b"));
     two.b->delegate.mergeVeto = "not in this house";
     two.network.join(*two.a, *two.b);
-    // Stop at the rejection, because a accepted the response and would later reach b by gossip.
+    // Stop at the rejection. Node "a" accepted the response, so node "b" would later learn about
+    // "a" through gossip.
     two.network.runUntil([&] { return two.b->hasEvent<Rejected>(); }, 30s);
     EXPECT_EQ(two.b->delegate.mergeCheckCount, 1);
     EXPECT_FALSE(two.b->node->find("a"));

@@ -90,7 +90,8 @@ void expectCaptures(const Json& file, const std::vector<base::Bytes>& keys) {
     for (const Json& capture : file.at("captures")) {
         SCOPED_TRACE(capture.dump());
         if (!capture.contains("hex")) {
-            // A query sent by the capture tool, recorded without any outer layers.
+            // This capture is a query that the capture tool sent. Only the inner message was
+            // recorded, not the raw packet.
             for (const base::Bytes& message : innerMessages(capture.at("peeled_hex"))) {
                 EXPECT_TRUE(decodes(message));
             }

@@ -76,7 +76,8 @@ TEST(MessageCodec, MatchesVectorsOfBothVersions) {
         for (const Json& vector : test::loadCases(generation + "/messages.json")) {
             const Json& fields = vector.at("fields");
             if (generation == "head" && hasLargeSignedNumber(fields)) {
-                // Newer memberlist uses signed forms here; the encoder follows the older one.
+                // Newer memberlist versions encode integers above 127 with signed msgpack types
+                // here. The encoder follows the older version.
                 continue;
             }
             SCOPED_TRACE(generation + " " + vector.at("name").get<std::string>());

@@ -84,7 +84,8 @@ class MessageDecodeVectors : public testing::TestWithParam<std::string> {};
 TEST_P(MessageDecodeVectors, DecodesVectors) {
     for (const Json& vector : test::loadCases(GetParam() + "/messages.json")) {
         if (!vector.contains("hex")) {
-            continue;  // Too long to list. The encoder test checks its hash.
+            // The vector is too long to be stored as hex. The encoder test checks its hash instead.
+            continue;
         }
         SCOPED_TRACE(vector.at("name").get<std::string>());
         const base::Bytes bytes = hexBytes(vector.at("hex"));
@@ -107,7 +108,8 @@ TEST_P(MessageDecodeVectors, ToleranceMatchesNewerMemberlist) {
         const bool accepted = isPing       ? static_cast<bool>(decodePing(body, scratch))
                               : isIndirect ? static_cast<bool>(decodeIndirectPing(body, scratch))
                                            : static_cast<bool>(decodeAck(body, scratch));
-        // The only difference is that older memberlist rejects binary forms for strings and keys.
+        // The decoder must match the recorded result, with one exception. It accepts strings and
+        // keys encoded as msgpack binary, which older memberlist versions reject.
         const bool differs =
             !newer && name.find("bin8") != std::string::npos && name != "ack-bin8-payload";
         EXPECT_EQ(accepted, differs || vector.at("ok").get<bool>());

@@ -49,8 +49,9 @@ class LabBridgeTest : public QObject {
     QVariant entry(int row, int column, int role = Qt::DisplayRole) {
         return m_bridge->events().index(row, column).data(role);
     }
-    /// Waits for all pending events. Frames can overtake events, so this submits an invalid action,
-    /// whose error is queued behind them.
+    /// Waits until all queued events have been delivered. A new frame does not prove this, because
+    /// frames can overtake events. Instead, the function submits an invalid action and waits for
+    /// its error, which is queued behind the events.
     void waitForEvents() {
         QSignalSpy refused(&lab(), &LabModel::requestFailed);
         lab().requestFault(sim::Kill{77});

@@ -86,7 +86,8 @@ private Q_SLOTS:
         QSignalSpy memberInserts(&m_bridge->nodes(), &QAbstractItemModel::rowsInserted);
         int turns = 0;
         connect(m_bridge.get(), &SessionBridge::updated, this, [&] {
-            // A queued call must run before the next slice.
+            // A call that is queued now must run before the bridge applies the next slice of
+            // events.
             QMetaObject::invokeMethod(
                 this, [&, slices = updated.count()] { turns += updated.count() == slices ? 1 : 0; },
                 Qt::QueuedConnection);

@@ -102,7 +102,8 @@ private Q_SLOTS:
         press(Qt::Key_Left);
         press(Qt::Key_Left);
         QCOMPARE(cards->mode(), AccessMode::ObserveTcp);
-        // The selection is changed programmatically in the meantime.
+        // If the selection is changed programmatically, Shift+Tab must return to the newly selected
+        // card.
         cards->setMode(AccessMode::Join);
         press(Qt::Key_Tab);
         QCOMPARE(focused(), QStringLiteral("after"));

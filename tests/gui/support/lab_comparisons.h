@@ -27,7 +27,8 @@ inline sim::ComparisonSide labSide(int seconds, std::uint64_t falseDeaths) {
     return {curve->back(), curve, {}};
 }
 
-/// Builds a 60 s comparison of the default options with Lifeguard disabled.
+/// Builds a 60 s comparison between a run with the default options and a run with Lifeguard
+/// disabled. The arguments are the numbers of false deaths in the two runs.
 inline std::shared_ptr<sim::LabComparison> labComparison(std::uint64_t baseline,
                                                          std::uint64_t variant) {
     static std::uint64_t number = 0;

@@ -7,8 +7,8 @@
 
 namespace swimscope::gui::test {
 
-/// Builds the dissemination of a message that node 3 of 40 broadcasts at 5 s and that reaches all
-/// nodes within a second.
+/// Builds the dissemination record of a broadcast in a 40-node cluster. Node 3 sends the message at
+/// 5 s, and it reaches all nodes within a second.
 inline std::shared_ptr<sim::LabDissemination> labDissemination() {
     static std::uint64_t number = 0;
     auto dissemination = std::make_shared<sim::LabDissemination>();

@@ -13,9 +13,9 @@ inline base::Instant lessonSecond(int second) {
     return base::Instant(std::chrono::seconds(second));
 }
 
-/// Builds a lesson script with a caption at 1 s, a question at 5 s (the second choice is correct
-/// and is revealed at 10 s), a caption at 10 s, assertions at 12 s (line 8) and 14 s (line 9), a
-/// final assertion and a task.
+/// Builds a lesson script with captions at 1 s and 10 s and a question at 5 s. The second choice is
+/// correct, and the answer is revealed at 10 s. The script has assertions at 12 s (line 8) and 14 s
+/// (line 9), a final assertion and a task.
 inline std::shared_ptr<const sim::Script> lessonScript() {
     auto script = std::make_shared<sim::Script>();
     script->title = {{"", "A crash"}, {"zh_CN", "一次崩溃"}};

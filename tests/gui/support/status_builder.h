@@ -49,7 +49,8 @@ public:
         m_status.findings.back().nodes.push_back("a");
         return *this;
     }
-    /// Acknowledges every node added so far, and makes them the culprits of the last finding.
+    /// Marks every node added so far as acknowledged, and counts these nodes as the cause of the
+    /// last finding.
     StatusBuilder& acknowledged() {
         for (std::size_t row = 0; row < m_status.members.size(); ++row) {
             diagnosis::NodeEvaluation member = *m_status.members[row].evaluation();

@@ -22,7 +22,8 @@ public:
     bool isEmpty() const override { return false; }
     QString translate(const char* context, const char* sourceText, const char* disambiguation,
                       int n) const override {
-        // Skip Qt's key names, which are parsed again, and its layout direction marker.
+        // Do not translate Qt's key names or its layout direction marker, because Qt parses these
+        // strings.
         for (const char* code : {"QShortcut", "QGuiApplication"}) {
             if (qstrcmp(context, code) == 0) {
                 return {};

@@ -118,8 +118,8 @@ inline bool matchesElided(QString whole, QString text) {
 /// long names. With NotAllowed, tables must also fit without horizontal scrolling.
 enum class Tooltips { Allowed, NotAllowed };
 
-/// Returns true if the line is in a free-text or list column, which only gets the width left over
-/// by the table's other columns.
+/// Returns true if the line is in a stretch column. Such a column contains free text or a list and
+/// gets only the width that the other columns leave.
 inline bool isInStretchColumn(const QWidget& widget, const PaintedText& line) {
     static const QHash<QString, QList<int>> columns{
         {"eventTable", {EventLogModel::Detail}},
@@ -133,10 +133,10 @@ inline bool isInStretchColumn(const QWidget& widget, const PaintedText& line) {
         .contains(table->columnAt(static_cast<int>(line.bounds.center().x())));
 }
 
-/// Returns one description per unreadable text under `root`: text that is clipped or elided without
-/// a tooltip showing it in full, or that is in a column reachable only by scrolling. The widgets
-/// must not show strings that end in a literal ellipsis. Non-empty line edits are skipped because
-/// they scroll.
+/// Returns one description per unreadable text under `root`. Text is unreadable if it is clipped or
+/// elided and no tooltip shows it in full, or if its column can be reached only by scrolling. The
+/// widgets must not show strings that end in a literal ellipsis. Non-empty line edits are skipped
+/// because they scroll.
 inline QStringList findTruncatedText(QWidget& root, Tooltips tooltips = Tooltips::Allowed) {
     // QPointer is needed because tooltips are child widgets and are deleted during the loop.
     QList<QPointer<QWidget>> widgets{&root};

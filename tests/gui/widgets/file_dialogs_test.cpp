@@ -58,7 +58,8 @@ private Q_SLOTS:
         QCOMPARE(folder(), m_directory.path());
     }
 
-    /// Files in pseudo file systems can be endless, and the dialog reads every file in the folder.
+    /// The dialog reads every file in the folder, and reading a file in a pseudo file system such
+    /// as /proc may never finish.
     void ignoresPseudoFileSystemFolder() {
         const QString before = folder();
         for (const char* path : {"/proc", "/proc/self", "/sys"}) {

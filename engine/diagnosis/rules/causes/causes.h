@@ -3,8 +3,9 @@
 #include "engine/diagnosis/rules/rule_context.h"
 #include "engine/diagnosis/rules/solver.h"
 
-/// Diagnosis rules. Each function proposes the causes that the evidence does not rule out, with
-/// culprit, evidence and advice. likelihood.cpp defines which symptoms each cause explains.
+/// Diagnosis rules. Each function proposes the possible causes that the evidence does not rule out.
+/// A proposal includes the node at fault (the culprit), the evidence and advice. likelihood.cpp
+/// defines which symptoms each cause explains.
 namespace swimscope::diagnosis {
 
 /// Proposes causes on this host, such as its firewall or network.

@@ -135,8 +135,8 @@ void proposeDead(const RuleContext& context, Hypotheses& out) {
                            tally.liveCount() == 0 &&
                            (snapshot.isOneShot() ||
                             snapshot.now() > *reach->failedSince + kLeavePropagationTime));
-        // With an address that several hosts share, peers may also reach their own host and mark a
-        // running node as dead.
+        // A refusal by this host means that several hosts use the node's address. Peers may then
+        // also connect to their own hosts instead of the node, and mark a running node as dead.
         const bool ambiguous = reach && reach->isFailing() && reach->refusedByThisHost;
         if (!dead || ambiguous || status.isSwimscope() || isHung(reach) ||
             mayBeAcrossPartition(context, member) ||

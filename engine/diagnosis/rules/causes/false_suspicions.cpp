@@ -15,8 +15,9 @@ constexpr std::ptrdiff_t kManyBadLinks = 2;
 /// A node with this many false suspicions is reported even after they have been refuted.
 constexpr std::size_t kRepeatThreshold = 2;
 
-/// Returns true if the suspecter or one of its targets recovers more often than all the rest. Such
-/// a node is flapping, and peers repeat the suspicions that it raises while unreachable.
+/// Returns true if one node among the suspecter and the nodes that it suspected has recovered more
+/// often than all the others. Such a node is flapping. It raises suspicions while it is
+/// unreachable, and its peers then repeat them.
 bool involvesFlappingNode(const ClusterSnapshot& snapshot, const FalseSuspecter& suspecter) {
     std::vector<std::int64_t> recoveries;
     const auto add = [&](const std::string& name) {
@@ -29,7 +30,8 @@ bool involvesFlappingNode(const ClusterSnapshot& snapshot, const FalseSuspecter&
     return recoveries[0] > 1 && recoveries[0] > recoveries[1];
 }
 
-/// Returns true if a target has a broken link, so relaying the suspicion was correct.
+/// Returns true if a suspected node has a broken link, so the suspecter was right to relay the
+/// suspicion. Returns false if the suspecter itself has many broken links.
 bool isExplainedByLink(const RuleContext& context, const FalseSuspecter& suspecter) {
     const auto pairs = [&](const auto& matches) {
         return std::count_if(context.badLinks.begin(), context.badLinks.end(),
@@ -47,8 +49,9 @@ bool isExplainedByLink(const RuleContext& context, const FalseSuspecter& suspect
 bool proposeMutualSuspicions(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const std::vector<std::string>& targets = context.suspicions.mutuallySuspected();
-    // Measured links are better evidence, and a node that also loses local pings is the likelier
-    // cause.
+    // Do not apply this rule if broken links were measured, because measurements are better
+    // evidence. Do not apply it either if a node loses pings from this host, because that node is
+    // the more likely cause.
     const auto& reachability = snapshot.reachability().all();
     if (targets.empty() || !context.badLinks.empty() || snapshot.hasAnyPacketLoss() ||
         std::any_of(reachability.begin(), reachability.end(),
@@ -61,7 +64,8 @@ bool proposeMutualSuspicions(const RuleContext& context, Hypotheses& out) {
                      "all of them answer us"))
         .evidence(phrase("doubted of late: {0}", formatList(targets, 12)))
         .advice(phrase("Measure the links: that shows who does not reach whom. Remove nobody."));
-    // Mark all targets as culprits, so this finding also covers the symptoms of each one.
+    // Mark all suspected nodes as culprits, so that this finding also explains the symptoms of each
+    // of them.
     for (const std::string& target : targets) {
         finding.culprit(target);
     }
@@ -84,7 +88,8 @@ void proposeFalseSuspicions(const RuleContext& context, Hypotheses& out) {
         if (row && context.snapshot.status(*row).isSwimscope()) {
             continue;
         }
-        // A new suspicion may still prove correct or be refuted, and a single false one is normal.
+        // Skip weak evidence. A single refuted suspicion is normal, and a few unresolved suspicions
+        // may still turn out to be correct.
         const bool once = suspecter.openCount == 0 && suspecter.proven.size() < kRepeatThreshold;
         if (once || (suspecter.proven.empty() && suspecter.targets.size() < kManyTargets)) {
             continue;

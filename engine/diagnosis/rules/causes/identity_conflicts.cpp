@@ -23,8 +23,8 @@ constexpr base::Duration kNamesWindow = 10min;
 constexpr base::Duration kDuplicateNameWindow = 30s;
 /// This many departed names at one address indicate a crash loop.
 constexpr std::size_t kCrashLoopNames = 3;
-/// Nodes that join within the first interval count as one batch. The batch is reported for the
-/// second interval.
+/// Nodes that join within kMergeWindow of each other count as one batch. The batch is reported for
+/// kMergeReportTime.
 constexpr base::Duration kMergeWindow = 20s;
 constexpr base::Duration kMergeReportTime = 1h;
 constexpr std::size_t kMinMassJoin = 3;
@@ -147,9 +147,10 @@ void proposeForwardedAddresses(const ClusterSnapshot& snapshot, std::set<base::E
     }
 }
 
-/// Returns which of the `members` that share an address currently runs there, or an empty string if
-/// unknown. The `last` name to respond wins unless it has gone down, because its successor may not
-/// have been polled yet.
+/// Given `members` that share one address, returns the name of the member that currently runs
+/// there, or an empty string if unknown. `last` is the name that last responded at the address. It
+/// is preferred unless that member has gone down, in which case its successor may not have been
+/// polled yet.
 std::string findCurrentName(const std::string& last,
                             const std::vector<const MemberStatus*>& members) {
     std::vector<const MemberStatus*> live;
@@ -175,7 +176,8 @@ void proposeRenamed(const RuleContext& context, const base::Endpoint& address,
                     const std::vector<const MemberStatus*>& members, Hypotheses& out) {
     std::vector<std::string> departed;
     const std::string now = findCurrentName(context.names.lastNameAt(address), members);
-    // A node that responds at another address merely advertises this one.
+    // Collect the addresses at which the members respond. A member that responds elsewhere only
+    // advertises the shared address, so it is not a renamed process.
     std::set<base::Endpoint> answering;
     for (const MemberStatus* member : members) {
         const bool answers = member->verdict() == Verdict::Alive &&
@@ -228,7 +230,8 @@ void proposeReusedAddresses(const RuleContext& context, const std::set<base::End
     std::vector<std::pair<base::Endpoint, const MemberStatus*>> addresses;
     for (const std::size_t member : snapshot.memberIndex().addressCollisions) {
         const MemberStatus& status = snapshot.status(member);
-        // A node that only Serf lists has an address only if it was seen earlier.
+        // A node that appears only in Serf's member list has no address, unless the address was
+        // recorded earlier.
         const base::Endpoint address = status.address();
         const bool hasAddress = address.ip.isV4() || address.ip.isV6();
         if (hasAddress && !status.isSwimscope() && status.verdict() != Verdict::Left) {
@@ -279,7 +282,7 @@ void proposeSwappedAddresses(const RuleContext& context, std::set<base::Endpoint
 struct Arrivals {
     std::vector<const MemberStatus*> newcomers;
     std::vector<const MemberStatus*> existing;
-    /// Members of both kinds that are down or have left, by address.
+    /// Members from both lists that are down or have left, grouped by address.
     std::map<base::Endpoint, std::vector<const MemberStatus*>> departedByAddress;
 
     explicit Arrivals(const ClusterSnapshot& snapshot) {
@@ -337,7 +340,8 @@ bool proposeMerge(const ClusterSnapshot& snapshot, Hypotheses& out) {
     for (const MemberStatus* newcomer : arrivals.newcomers) {
         const auto before = isLivePeer(*newcomer) ? arrivals.findPredecessors(*newcomer)
                                                   : std::vector<const MemberStatus*>();
-        // Several predecessors indicate a process that restarts under new names.
+        // Require exactly one former member at the address. Several would indicate a process that
+        // restarts under new names.
         if (before.size() == 1 && !before.front()->joinedAt()) {
             former = before.front();
             occupant = newcomer;
@@ -355,8 +359,8 @@ bool proposeMerge(const ClusterSnapshot& snapshot, Hypotheses& out) {
     if (residents.empty()) {
         return false;
     }
-    // After a graceful leave, the node probably restarted under a new name and one more node may
-    // have joined by coincidence.
+    // Require one more unknown node if the former member left gracefully. That member probably
+    // restarted under a new name, and a single other node may have joined by coincidence.
     const std::size_t foreignCount = arrivals.countForeignNodes(*occupant);
     if (foreignCount < (former->history()->currentAbsence ? 1u : 2u)) {
         return false;
@@ -426,7 +430,8 @@ void proposeLeftButRunning(const ClusterSnapshot& snapshot, Hypotheses& out) {
         if (!reach || reach->isSilent()) {
             continue;
         }
-        // Some observers saw the leave before the verdict changed to left.
+        // Find the earliest time of the leave. Some observers may have reported it before the
+        // verdict changed to left.
         std::vector<std::size_t> leftReporters = snapshot.observersByState(member).left;
         if (const auto selfEntry = snapshot.findResponder(status.name());
             selfEntry && reportsLeft) {
@@ -470,13 +475,13 @@ void proposeMassJoin(const ClusterSnapshot& snapshot, Hypotheses& out) {
     }
     struct JoinBatch {
         std::size_t count = 0;
-        /// As many names as a finding shows, plus any further nodes that may have symptoms to
-        /// explain.
+        /// The first kMaxFindingNodes names of the batch, plus the names of any further nodes that
+        /// may have symptoms to explain.
         std::vector<std::string> names;
     };
     std::map<base::Instant, JoinBatch> arrivals;
-    // Members are tested in ascending order, so containsAddress() can drop the entries that it has
-    // passed.
+    // Members are visited in ascending order, so isAmong() can drop all entries below the current
+    // member.
     std::span<const std::size_t> crowded = snapshot.memberIndex().addressCollisions;
     std::span<const std::size_t> notable = snapshot.notable();
     const auto isAmong = [](std::span<const std::size_t>& rest, std::size_t member) {
@@ -530,7 +535,8 @@ void proposeMassJoin(const ClusterSnapshot& snapshot, Hypotheses& out) {
 void proposeSimilarIdentities(const ClusterSnapshot& snapshot, Hypotheses& out) {
     std::map<std::string, std::vector<std::string>> names;
     std::map<std::string, std::vector<std::string>> ids;
-    // Check only the candidates: most names are already normalized, and member names are unique.
+    // Check only the members that have a node ID or a name that is not normalized. Member names are
+    // unique, so two normalized names cannot collide.
     for (const std::size_t member : snapshot.memberIndex().ambiguousIdentities) {
         const MemberStatus& status = snapshot.status(member);
         if (!snapshot.traits(member).hasNormalizedName) {

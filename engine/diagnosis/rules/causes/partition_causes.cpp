@@ -182,8 +182,9 @@ bool proposeProvenPartition(const RuleContext& context, Hypotheses& out) {
     return true;
 }
 
-/// Returns true if the symptoms fit the isolation of this one node. An isolated node suspects its
-/// peers but cannot spread that, so suspicions at other nodes point to another cause.
+/// Returns true if the symptoms are consistent with only this node being isolated. An isolated node
+/// suspects its peers but cannot gossip those suspicions. If other nodes also suspect those peers,
+/// there is a different cause.
 bool isOnlyIsolatedNode(const RuleContext& context, const std::string& isolatedName) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const auto selfIndex = snapshot.findResponder(isolatedName);
@@ -282,7 +283,7 @@ void proposeOneSidedPartition(const RuleContext& context, Hypotheses& out) {
         departed.emplace_back(status.name());
         const Reachability* reach = snapshot.reachability().find(status.name());
         allPolled = allPolled && reach && reach->isFailing();
-        // A node that only Serf lists has no address.
+        // A node that appears only in Serf's member list has no address.
         const bool hasAddress = status.address().ip.isV4() || status.address().ip.isV6();
         hasAddress ? void(addresses.insert(status.address())) : void(++withoutAddress);
         first = std::min(first, status.since());

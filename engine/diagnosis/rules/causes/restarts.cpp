@@ -35,8 +35,8 @@ struct Restarts {
     bool slow = false;
 };
 
-/// Returns false if two absences overlap for longer than a restart takes. They then share a cause
-/// and do not indicate this cluster's restart time.
+/// Returns false if two absences overlap for longer than a restart takes. Such absences have a
+/// common cause, so their duration does not show how long a restart takes in this cluster.
 bool wereSequential(std::vector<Absence> absences) {
     std::sort(absences.begin(), absences.end(),
               [](const Absence& a, const Absence& b) { return a.from < b.from; });
@@ -85,7 +85,8 @@ Restarts collectRestarts(const ClusterSnapshot& snapshot) {
             snapshot.now() >= status.history()->currentAbsence->from + timeout) {
             continue;
         }
-        // A hung process is not a restart. Neither is a connection refused by this host.
+        // Do not count the node as restarting if its process hangs, or if the connection was
+        // refused by this host instead of the node's host.
         const Reachability* reach = snapshot.reachability().find(status.name());
         if (!reach || !reach->isFailing() ||
             (reach->failureKind != poller::FetchError::Unresponsive && !reach->refusedByThisHost)) {
@@ -210,8 +211,9 @@ void proposeCrashLoops(const RuleContext& context, Hypotheses& out) {
     }
 }
 
-/// Reports a responding node that peers repeatedly lose and find again. While unreachable, it
-/// suspects its peers, so they refute too. The node that refutes most often is the cause.
+/// Reports a responding node that peers repeatedly mark as down and then as alive again. While that
+/// node is unreachable, it suspects its peers, so the peers also refute suspicions. The node that
+/// refutes most often is therefore taken as the cause.
 void proposeFlapping(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     if (snapshot.hasAnyPacketLoss()) {

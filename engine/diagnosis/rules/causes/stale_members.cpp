@@ -11,8 +11,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Dead entries are reaped after this time, at the end of the next probe round (protocol.md 5.7).
-/// The estimate uses the WAN profile's retention time plus one LAN probe interval per member.
+/// memberlist keeps a dead entry for a retention time and reaps it at the end of the next probe
+/// round (protocol.md 5.7). The total time is estimated as the WAN profile's retention time plus
+/// one LAN probe interval per member.
 constexpr base::Duration kDeadRetention = 60s;
 constexpr base::Duration kProbeInterval = 1s;
 
@@ -238,7 +239,7 @@ bool proposeReplacedHost(const ClusterSnapshot& snapshot, std::size_t member,
     const base::Endpoint address = sides.selfRow->identity->address();
     const auto selfIndex = snapshot.findResponder(snapshot.memberName(member));
     std::vector<std::size_t> reporters;
-    // Behind NAT, the node advertises this address but does not respond there.
+    // Skip a node that advertises this address but responds at another one, as happens behind NAT.
     if (!selfIndex || !snapshot.view(*selfIndex).address.isSameAddress(address)) {
         return false;
     }

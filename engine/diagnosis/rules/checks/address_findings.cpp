@@ -159,8 +159,8 @@ void AddressFindings::findAddressConflict(const ClusterSnapshot& snapshot, std::
         const std::vector<ReportedAddress> listedAt = reportedAddresses(snapshot, member);
         const auto advertised = advertisedAddress(snapshot, member);
         const Reachability* reach = snapshot.reachability().find(name);
-        // A single process advertises the same address wherever it is polled. Two processes
-        // advertise two.
+        // The node is listed at several addresses. If it advertises one address but responds at
+        // another, it is a single process. Two processes would each advertise their own address.
         if (listedAt.size() > 1 && advertised && reach && reach->unadvertisedAddress) {
             return reportAdvertiseMismatch(name, *advertised, *reach->unadvertisedAddress, out);
         }
@@ -174,8 +174,8 @@ void AddressFindings::findAddressConflict(const ClusterSnapshot& snapshot, std::
         snapshot.now() < alive->second.at + kGossipedAddressTtl &&
         snapshot.now() > alive->second.at + snapshot.gossipTime() &&
         !alive->second.address.isSameAddress(address)) {
-        // An undialable address or another node's address soon appears in the member lists and is
-        // reported from there.
+        // Skip a gossiped address that is undialable or belongs to another node. Such an address
+        // soon appears in the member lists, and the checks of those lists report it.
         const auto& all = snapshot.reachability().all();
         const bool taken = std::any_of(all.begin(), all.end(), [&](const auto& other) {
             return other.first != name && other.second.stableAddress == alive->second.address;

@@ -33,11 +33,11 @@ private:
 
     /// The status Lamport time that each agent reports for itself.
     std::map<std::string, std::uint64_t, std::less<>> m_selfTimes;
-    /// Highest Lamport time that any agent reported for a member before that member was polled
-    /// directly.
+    /// For each member, the highest status Lamport time that any agent reported for it before the
+    /// member itself was polled.
     std::map<std::string, Intent, std::less<>> m_reportedTimes;
-    /// For each agent, the members for which it has a later Lamport time than the members
-    /// themselves.
+    /// For each agent, the members whose status Lamport time at that agent is later than the time
+    /// that the member reports for itself.
     std::map<std::string, std::map<std::string, Intent>, std::less<>> m_intents;
 };
 

@@ -82,7 +82,8 @@ void LinkFindings::handleLinkProbe(base::Instant now, const poller::LinkProbed& 
         link.firstFailure = now;
     }
     if (probe.oneWayDelivered) {
-        // The one-way test follows a failed probe, so it is not a second failure.
+        // A one-way test is sent only after a failed probe. That failure is already counted, so do
+        // not count it again.
         link.delivers = probe.oneWayDelivered;
         link.failures = std::max(link.failures, 1u);
     } else {
@@ -242,8 +243,8 @@ void LinkFindings::reportPacketLoss(const std::string& name, std::size_t partner
     out.push_back(finding.build());
 }
 
-/// Reports nodes with no or few working links. Returns a flag for each node ID that is set if the
-/// node's links should not be reported individually.
+/// Reports nodes with no or few working links. Returns one flag per node ID. A set flag means that
+/// the node's links should not be reported individually.
 std::vector<bool> LinkFindings::findIsolated(const ClusterSnapshot& snapshot,
                                              const std::vector<const Link*>& bad,
                                              std::vector<Finding>& out) const {
@@ -282,8 +283,8 @@ std::vector<bool> LinkFindings::findIsolated(const ClusterSnapshot& snapshot,
             continue;
         }
         if (2 * (partners[id].size() + good[id]) < m_names.size()) {
-            // Wait for the node's remaining links. Reporting them individually would hide the
-            // cause.
+            // Wait until more of the node's links have been probed. Reporting its failed links
+            // individually would hide that the node itself is the cause.
             isolated[id] = true;
             continue;
         }
@@ -355,7 +356,8 @@ bool LinkFindings::isLost(const Link& link) {
     return link.delivers && !*link.delivers;
 }
 
-/// Returns the link whose one-way test failed while that of the opposite link passed, or null.
+/// Compares the two directions of a link. If the one-way test failed in one direction and passed in
+/// the other, returns the failed direction. Otherwise returns null.
 const LinkFindings::Link* LinkFindings::findOneWayFailure(const Link& a, const Link& b) {
     if (isLost(a) && isDelivered(b)) {
         return &a;

@@ -15,8 +15,9 @@
 
 namespace swimscope::diagnosis {
 
-/// Detects broken and one-way links from indirect probes. A single failure is ignored. It counts if
-/// the reverse direction also fails, if a one-way test fails, or if it repeats.
+/// Detects broken and one-way links from indirect probes. A single failed probe is not enough for a
+/// finding. A link is reported only if the failure repeats, the reverse direction also fails, or a
+/// one-way test fails. A one-way test checks packet delivery in a single direction.
 class LinkFindings {
 public:
     void handleLinkProbe(base::Instant now, const poller::LinkProbed& probe);

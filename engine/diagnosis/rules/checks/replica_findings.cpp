@@ -128,8 +128,8 @@ void ReplicaFindings::handleView(const poller::MemberView& view,
         record.description = formatNotification(entry);
         record.organization = entry.organization;
         record.expiresAt = entry.expiresAt;
-        // The timestamp changes with every notification, so only the existence of the entry is
-        // compared.
+        // The timestamp changes with every notification, so it is left out. Replicas are compared
+        // only by whether they have the entry.
         record.content = record.description.english();
         std::string id = record.content + entry.organization;
         notifications.insert_or_assign(std::move(id), std::move(record));

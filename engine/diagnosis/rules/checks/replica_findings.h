@@ -52,8 +52,8 @@ private:
         Records current;
         Records previous;
         void replace(Records records, base::Instant answeredAt);
-        /// Returns the record's content if it is the same in both views, with "" for a missing
-        /// record. Returns nullopt if the views differ.
+        /// Returns the record's content if it is equal in the latest and the previous view. Returns
+        /// "" if both views lack the record, and nullopt if the views differ.
         std::optional<std::string> stableContent(const std::string& id) const;
     };
     struct Replica {

@@ -12,9 +12,11 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Number of samples required for a comparison, and the block size of WindowedMin.
+/// Number of samples that a link needs before it is compared with other links. WindowedMin also
+/// uses this value as its block size.
 constexpr std::uint32_t kSamples = 3;
-/// Minimum number of links for a node's median, and minimum total for outlier detection.
+/// A node needs kMinLinksPerNode measured links for its median to be computed. Outlier detection
+/// needs kMinLinks measured links in total.
 constexpr std::size_t kMinLinksPerNode = 3;
 constexpr std::size_t kMinLinks = 6;
 /// A link is slow if it exceeds all three thresholds: an absolute excess, a multiple of the typical
@@ -136,8 +138,9 @@ void RoundTripFindings::find(std::vector<Finding>& out) const {
 void RoundTripFindings::findSlowPairs(const std::vector<Link>& links, const MedianRtts& typical,
                                       const std::set<std::string>& slowByPing,
                                       std::vector<Finding>& out) const {
-    // Skip nodes with too few links, where a slow link is indistinguishable from a slow node. Also
-    // skip slow nodes, which are reported separately.
+    // Skip a link if one of its nodes has too few measured links, because a slow link then cannot
+    // be distinguished from a slow node. Also skip the links of slow nodes, which are reported
+    // separately.
     const base::Duration slow = slowThreshold(typical);
     const auto expectedOf = [&](const Link& link) {
         if (slowByPing.contains(*link.from) || slowByPing.contains(*link.to)) {

@@ -14,11 +14,11 @@
 
 namespace swimscope::diagnosis {
 
-/// Detects round-trip times that are far from typical for the nodes involved, or from Serf's
-/// estimate.
-///
-/// A link is compared with the higher median of its two nodes, so a remote site is not an outlier.
-/// Only the minimum of several samples is used, so a load spike is not one either.
+/// Detects round-trip times that differ greatly from the typical time of the nodes involved or from
+/// Serf's estimate.
+/// Each node has a median round-trip time. A link is compared with the higher median of its two
+/// nodes, so that links to a remote site are not reported. Only the minimum of several samples is
+/// used, so that a load spike is not reported either.
 class RoundTripFindings {
 public:
     void handleLinkProbe(const poller::LinkProbed& probe);

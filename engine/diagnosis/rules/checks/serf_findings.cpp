@@ -13,7 +13,8 @@ namespace {
 
 /// A clock value that no agent has reported for this many rounds is discarded.
 constexpr std::uint64_t kClockRounds = 4;
-/// Minimum spacing and maximum number of the recorded clock peaks.
+/// Minimum time between two recorded clock peaks, and maximum number of peaks kept per clock. A
+/// peak is the highest value of the clock on any agent at that time.
 constexpr base::Duration kClockStep = std::chrono::milliseconds(250);
 constexpr std::size_t kClockSteps = 64;
 /// Minimum lag to report. Gossip may lose a few events until the next push/pull.
@@ -61,8 +62,9 @@ void SerfFindings::find(const ClusterSnapshot& snapshot, std::vector<Finding>& o
     findStaleMembers(snapshot, out);
 }
 
-/// Returns the agent's lag behind the peak that had time to spread before the poll, and records its
-/// clock value.
+/// Records the agent's clock value and returns how far the agent lags behind. The lag is measured
+/// against the highest clock value that is old enough to have reached the agent by gossip before
+/// the poll.
 SerfFindings::Lag SerfFindings::measureLag(std::size_t clockIndex, std::uint64_t clock,
                                            const poller::MemberView& view) {
     std::deque<ClockPeak>& peaks = m_peaks[clockIndex];
@@ -113,8 +115,8 @@ void SerfFindings::findLaggingClocks(const ClusterSnapshot& snapshot,
              "{0}'s event clock is {1} behind what {2} had before: it misses user events")},
         {"query", base::Template<3>(
                       "{0}'s query clock is {1} behind what {2} had before: it misses queries")}};
-    // A peak that no agent has any longer predates a cluster restart, so also compare with the
-    // current values.
+    // Also compare with the agents' current clock values. If no agent is still at a recorded peak,
+    // that peak dates from before a cluster restart.
     std::array<std::uint64_t, kClocks> newest{};
     for (const auto& [name, agent] : m_agents) {
         for (std::size_t clockIndex = 0; snapshot.findResponder(name) && clockIndex < kClocks;

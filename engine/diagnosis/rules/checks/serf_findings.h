@@ -25,23 +25,24 @@ public:
     void handleView(const poller::MemberView& view, const apps::SerfPushPull& state);
 
     void find(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
-    /// Returns true if some agent lists `node` as left, so its dead entry in memberlist is intended
-    /// by an operator.
+    /// Returns true if some agent lists `node` as left. If memberlist marks such a node dead, an
+    /// operator removed it on purpose.
     bool wasForcedToLeave(std::string_view node) const;
 
 private:
     /// Number of Serf Lamport clocks: member, user event and query.
     static constexpr std::size_t kClocks = 3;
-    /// The highest value of a clock on any agent: when it was reached, the number of the last
-    /// response that showed it, and the first agent to report it.
+    /// The highest value of a Lamport clock on any agent. `since` is when the value was reached,
+    /// and `agent` is the first agent that reported it. `seen` is the value of m_responseCount at
+    /// the last response that confirmed it.
     struct ClockPeak {
         base::Instant since{};
         std::uint64_t seen = 0;
         std::uint64_t clock = 0;
         std::string agent;
     };
-    /// How far an agent's clock was behind the highest value at the time of the poll, and its own
-    /// value.
+    /// The lag of one agent's clock at the time of a poll. `ticks` is the distance to the highest
+    /// value on any agent. `clock` is the agent's own value.
     struct Lag {
         std::uint64_t ticks = 0;
         std::uint64_t clock = 0;

@@ -17,13 +17,13 @@ using namespace std::chrono_literals;
 
 /// A majority requires at least three nodes.
 constexpr std::size_t kMinGroupSize = 3;
-/// A node counts as slow when its probe rate falls below the first fraction of the median, until it
-/// rises above the second.
+/// A node counts as slow once its probe rate falls below kSlowRateEnter times the median rate. It
+/// stays slow until the rate rises above kSlowRateExit times the median.
 constexpr double kSlowRateEnter = 0.6;
 constexpr double kSlowRateExit = 0.75;
-/// Minimum and maximum number of reverse probes used to estimate a probe rate. Fewer are
-/// unreliable, because a node may probe less often than it is sampled and also pings on behalf of
-/// peers (protocol.md 5.3).
+/// Minimum and maximum number of reverse probes used to estimate a node's probe rate. An estimate
+/// from fewer samples is unreliable. The node may not probe at all between two samples, and it also
+/// sends pings on behalf of peers (protocol.md 5.3).
 constexpr std::size_t kMinRateSamples = 5;
 constexpr std::size_t kMaxRateSamples = 24;
 /// The sampled period must cover at least this many probes at the median rate.
@@ -359,8 +359,8 @@ void SettingFindings::checkKeys(const ClusterSnapshot& snapshot, std::vector<Fin
     FindingBuilder finding(CauseCode::KeyMismatch,
                            isolated.empty() ? Severity::Info : Severity::Critical, "key");
     if (isolated.empty()) {
-        // A keyring lists the newest key first, so a majority on the first key indicates a
-        // rotation.
+        // A keyring lists the newest key first. If most nodes use the first key, a key rotation is
+        // probably in progress.
         const Phrase majorityText = formatPeerCount(byKey[typical].size());
         finding
             .text(typical == 0 && byKey[typical].size() > behind.size()

@@ -13,8 +13,9 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Describes the protocol or the delegate protocol, with the offset of its min, max and current
-/// values in the six version bytes.
+/// Describes one of the two versioned protocols: the memberlist protocol or the delegate protocol.
+/// Includes the offset of that protocol's minimum, maximum and current version in the six version
+/// bytes.
 struct Kind {
     const char* name;
     std::size_t offset;
@@ -142,8 +143,8 @@ Conflict findConflict(const std::vector<NodeVersions>& all, const Kind& kind, co
     return conflict;
 }
 
-/// Returns the culprits of a version conflict, and reports them unless they equal
-/// `alreadyReported`.
+/// Returns the nodes that cause a version conflict. Also adds a finding for them, unless they are
+/// the same nodes as in `alreadyReported`.
 std::vector<std::string> reportConflict(const std::vector<NodeVersions>& all, const Kind& kind,
                                         const std::vector<std::string>& alreadyReported,
                                         std::vector<Finding>& out) {

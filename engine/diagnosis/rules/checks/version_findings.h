@@ -8,8 +8,9 @@
 namespace swimscope::diagnosis {
 
 /// Reports incompatible version ranges. memberlist checks the versions of all members, including
-/// dead ones, before every push/pull, so one incompatible member blocks all of them (protocol.md
-/// 4.9). The culprits are the fewest members whose removal resolves the conflict.
+/// dead ones, before every push/pull, so one incompatible member blocks every push/pull
+/// (protocol.md 4.9). The finding blames the smallest set of members whose removal resolves the
+/// conflict.
 void findVersionConflicts(const ClusterSnapshot& snapshot, std::vector<Finding>& out);
 /// Members grouped by their version bytes, including dead members and excluding Swimscope nodes.
 using VersionGroups = std::vector<std::vector<std::size_t>>;

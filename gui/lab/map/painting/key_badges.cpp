@@ -22,15 +22,16 @@ double badgeSpacing() {
     return badgeSize() + 1;
 }
 
-/// Returns the distance from a node's center to its first badge. It clears the selection rings if
-/// there is enough space.
+/// Returns the distance from a node's center to its first badge. If there is enough space, the
+/// badge lies outside the selection rings.
 double firstBadgeOffset(const MapScene& scene) {
     const double gap = scene.isRing() ? std::clamp(scene.pitch() / 4, 8.0, 18.0) : 3;
     return scene.radius() + gap + badgeSize() / 2;
 }
 
-/// Returns true if that many badges fit. In a ring they extend toward the center, where neighbors
-/// converge. In a grid they extend to the right.
+/// Returns true if `badges` badges fit beside each node. In a ring, the badges extend toward the
+/// center, where there is less space between neighboring nodes. In a grid, they extend to the
+/// right.
 bool badgesFit(const MapScene& scene, std::size_t badges) {
     const double last = firstBadgeOffset(scene) + static_cast<double>(badges - 1) * badgeSpacing();
     if (!scene.isRing()) {

@@ -17,7 +17,7 @@ namespace {
 constexpr int kMaxLabels = 400;
 constexpr double kMaxNameWidth = 150;
 constexpr double kGap = 9;
-/// Label offset that clears the disc around a selected node.
+/// Label offset that places the label outside the disc around a selected node.
 constexpr double kRingedGap = 19;
 
 struct NodeLabelText {
@@ -76,8 +76,8 @@ QSizeF measureLabel(const MapScene& scene, int node, bool inOneLine) {
                : QSizeF(std::max(name.width(), note.width()) + 2, name.height() + note.height());
 }
 
-/// Returns a label box just outside the ring, offset radially by the box's own extent in that
-/// direction.
+/// Returns the box for a node's label just outside the ring. The box is moved outward according to
+/// its size, so that it does not overlap the node.
 QRectF boxBesideRing(const MapScene& scene, int node, const QSizeF& size) {
     const QPointF center = scene.view.toView(scene.layout.center());
     const QPointF at = scene.at(node);

@@ -13,7 +13,8 @@ namespace swimscope::gui {
 
 namespace {
 
-/// More cut links than this would hide the nodes, so only their count is shown in the corner.
+/// Maximum number of cut links to draw. More would hide the nodes, so above this limit only their
+/// count is shown in the corner.
 constexpr std::size_t kMaxDrawnCuts = 120;
 constexpr double kCrossPosition = 0.5;
 /// A one-way cut is marked close to the node that no longer receives.

@@ -15,8 +15,8 @@ namespace {
 constexpr double kBend = 0.38;
 constexpr double kTail = 0.28;
 constexpr double kHitRadius = 10;
-/// Full paths are drawn only up to this many messages. More are unreadable, and each costs as much
-/// as fifty glyphs.
+/// Maximum number of messages for which full paths are drawn. More paths would be unreadable, and
+/// one path takes as long to paint as fifty glyphs.
 constexpr std::size_t kMaxFullPaths = 24;
 /// With more messages than this, tails are drawn as plain lines.
 constexpr std::size_t kMaxSmoothTails = 120;
@@ -61,7 +61,8 @@ MapChord makeChord(const MapScene& scene, int from, int to) {
     const QPointF middle = (chord.from + chord.to) / 2;
     chord.control = middle;
     if (scene.isRing()) {
-        // A quadratic Bezier curve deviates half as far as its control point.
+        // A quadratic Bezier curve bends only half as far from the straight line as its control
+        // point does.
         chord.control += (scene.view.toView(scene.layout.center()) - middle) * kBend;
     }
     const double gap = scene.radius() + 2;

@@ -176,8 +176,8 @@ double MapSprites::spriteSize(const NodeStyle& style) const {
     return m_round ? 2 * m_radius + (style.selected ? 30 : 12) : m_cell;
 }
 
-/// Paints a node with its background. A selected node gets a disc in a ring and a highlighted cell
-/// in a grid.
+/// Paints a node with its background. In a ring layout, a selected node has a disc behind it. In a
+/// grid layout, its cell is highlighted.
 void MapSprites::paintNodeSprite(QPainter& painter, const QRectF& area,
                                  const NodeStyle& style) const {
     painter.setRenderHint(QPainter::Antialiasing);

@@ -41,7 +41,8 @@ struct TestAgent {
     AppOutput receive(const base::Bytes& message) {
         return handle(swim::MessageReceived{kQuerySource, swim::Via::Packet, message});
     }
-    /// Draws all queued broadcasts once.
+    /// Returns the broadcasts that the protocol would send in one gossip round. The size limit is
+    /// large enough for the whole queue.
     std::vector<base::Bytes> gossip() {
         std::vector<base::Bytes> out;
         serf.broadcasts(/*overhead=*/3, /*limit=*/100'000, out);

@@ -57,7 +57,8 @@ TEST(SerfProtocol, PushPullPropagatesMissedLeave) {
     TestAgent other;
     other.handle(swim::Left{TestAgent::member("x")});
     EXPECT_EQ(other.status("x"), "failed");
-    // The status time must stay that of the intent across repeated exchanges.
+    // Repeated push/pulls must not change the status time, which is the Lamport time of the leave
+    // intent.
     for (int round = 0; round < 3; ++round) {
         other.serf.mergeRemoteState(agent.serf.localState(false), /*join=*/false);
         agent.serf.mergeRemoteState(other.serf.localState(false), /*join=*/false);

@@ -9,8 +9,8 @@
 
 namespace swimscope::cli {
 
-/// Returns the view of `observer` with members a and b. Member b has the state `stateOfB` and a
-/// name that contains a terminal escape sequence.
+/// Returns the member view of `observer`, which lists two members, "a" and "b". Member "b" has the
+/// state `stateOfB`, and its name contains a terminal escape sequence.
 inline poller::MemberViewRef makeView(const std::string& observer, poller::ReportedState stateOfB) {
     auto view = std::make_shared<poller::MemberView>();
     view->observer = observer;
@@ -43,7 +43,8 @@ inline diagnosis::Finding makeFinding(diagnosis::Severity severity = diagnosis::
     return finding;
 }
 
-/// Returns a member whose verdict `agree` of `of` observers agree on.
+/// Returns a member with the given verdict. `of` is the number of observers, and `agree` is the
+/// number that agree with the verdict.
 inline diagnosis::MemberStatus makeMember(const std::string& name, diagnosis::NodeVerdict verdict,
                                           std::uint32_t agree = 2, std::uint32_t of = 2) {
     diagnosis::NodeEvaluation member;

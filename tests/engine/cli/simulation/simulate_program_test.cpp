@@ -139,7 +139,7 @@ TEST(SimulateProgram, RunsAdversaryForConsecutiveSeeds) {
     EXPECT_NE(run.output.find("seeds 3 to 4: 0 failed"), std::string::npos) << run.output;
 }
 
-/// Returns a saved run of four nodes for ten seconds, in which one node is killed after three.
+/// Returns a saved ten-second run of four nodes. One node is killed after three seconds.
 std::string makeSavedRun() {
     sim::SavedRun saved;
     saved.script = "nodes 4\ntiming local\nstart converged\n";

@@ -5,7 +5,8 @@
 namespace swimscope::cli {
 namespace {
 
-/// Returns the next line in quotes, "nothing" or "too long".
+/// Returns the next line in quotes. Returns "nothing" if no line is available, or "too long" if the
+/// line exceeds the length limit.
 std::string nextLine(LineReader& reader) {
     const auto line = reader.next();
     return !line ? "nothing" : line->tooLong ? "too long" : "'" + line->text + "'";

@@ -201,7 +201,8 @@ TEST(MemberFetch, UsesOnlyTcpWithDskitTransport) {
     EXPECT_EQ(responses[0].view->observer, "a");
     EXPECT_TRUE(responses[0].view->tcpOnly);
 
-    // The second node is contacted with the dskit transport on the first attempt.
+    // The poller remembers the dskit transport and uses it for the second node on the first
+    // attempt.
     const std::size_t before = peer.written.size();
     member.name = "b";
     peer.command(2, FetchMembers{"10.0.0.2"});

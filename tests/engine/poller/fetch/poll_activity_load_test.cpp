@@ -59,7 +59,8 @@ TEST(PollLoad, RespectsRateAndConcurrencyLimits) {
     EXPECT_LE(stats.maxOpen, options.concurrent);
     EXPECT_GT(stats.maxOpen, 1u);
     EXPECT_EQ(stats.maxOpenPerHost, 1u);
-    // One fetch opens a stream for the push/pull and up to three for named pings.
+    // One fetch opens one stream for the push/pull and up to three streams for pings that verify
+    // the node's name.
     constexpr std::size_t kStreams = 4;
     for (const auto& [host, dials] : stats.dials) {
         for (std::size_t i = kStreams; i < dials.size(); ++i) {
@@ -140,7 +141,8 @@ TEST(PollLoad, PollsAllOfThousandMembers) {
     EXPECT_EQ(doneCount, 1u);
     EXPECT_LE(stats.maxOpen, PollerOptions{}.concurrent);
     EXPECT_EQ(stats.maxOpenPerHost, 1u);
-    // Each fetch adds one named ping before and one after the push/pull.
+    // Each fetch opens three streams: one for the push/pull, and one each for the pings that verify
+    // the node's name before and after it.
     EXPECT_LE(stats.all.size(), 3002u);
 }
 

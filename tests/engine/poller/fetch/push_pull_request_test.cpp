@@ -77,8 +77,9 @@ TEST(PushPullRequest, IdentifiesObserverBehindPortForward) {
     EXPECT_EQ(responses[0].view->observer, "n-0006");
     EXPECT_EQ(responses[0].view->address, forwardedAddress);
 
-    // A new responder is pinged twice, plus once before the fetch when its name is known. After two
-    // matching rounds, one ping suffices.
+    // Until the responder at an address is confirmed, it is pinged twice per fetch. Once its name
+    // is known, it is also pinged before the fetch. After the same node has responded in two
+    // rounds, one ping per fetch suffices.
     for (const std::uint64_t pings : {7u, 7u + 3u, 7u + 3u + 1u}) {
         EXPECT_EQ(polled.poller().counters().pings, pings);
         polled.run(FetchMembers{forwardedAddress.toString()});

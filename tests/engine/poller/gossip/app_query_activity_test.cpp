@@ -16,7 +16,7 @@ using test::PolledCluster;
 
 constexpr std::uint8_t kResponseType = 5;
 
-/// A poller that has sent a query to host 1, and the packets that it sent.
+/// Fixture with a poller that has sent a query to host 1. It records the poller's outgoing packets.
 struct AppQueryFixture {
     AppQueryFixture() {
         polled.spy.onAction = [this](const io::Action& action) {

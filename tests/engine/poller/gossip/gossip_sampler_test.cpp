@@ -72,8 +72,8 @@ TEST(GossipSampler, ReportsSuspectAndDeadWithSender) {
     }));
 }
 
-/// Each ack to the poller consumes one retransmission of its piggybacked gossip, so the local node
-/// must receive a copy.
+/// Gossip that is piggybacked on an ack to the poller uses up one of its retransmissions. The
+/// poller must therefore pass a copy to the local node.
 TEST(GossipSampler, CapturedGossipCanBeInjectedIntoNode) {
     PolledCluster polled(convergedCluster(5));
     polled.poller().setGossipCapture(true);

@@ -44,8 +44,8 @@ TEST_F(ExternalNodeMonitorTest, ReportsMemberViewOfExternalNode) {
 
 TEST_F(ExternalNodeMonitorTest, PollsIsolatedExternalNode) {
     ASSERT_TRUE(lab.apply(sim::Partition{{{4}}}).ok);
-    // The node may be dead or unlisted, because an isolated node restarts with an empty member
-    // list.
+    // The external node may report host 1 as dead or not list it at all, because an isolated node
+    // restarts with an empty member list.
     EXPECT_TRUE(lab.eventually([](const LabFrame& frame) {
         const auto& states = frame.externalNodes->reportedStates;
         return std::any_of(states.begin(), states.end(), [](const LabReportedState& entry) {

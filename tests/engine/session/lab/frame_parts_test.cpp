@@ -69,8 +69,8 @@ TEST_F(FramePartsTest, KeepsEarlierSuspicion) {
     EXPECT_EQ(actual->deadline, soon.deadline);
 }
 
-/// Fixture with the states that five running nodes report for one subject, which may be one of
-/// them.
+/// Fixture in which five running nodes report states for one subject node. The subject may be one
+/// of the five.
 class VerdictCalculatorTest : public testing::Test {
 protected:
     static constexpr sim::HostId kSubject = 9;

@@ -57,7 +57,7 @@ TEST(LabEvents, ReportsViewpointChanges) {
     EXPECT_TRUE(awaitViewpoint("n-0009"));
     ASSERT_TRUE(lab.control(UndoAction{}).ok);
     EXPECT_TRUE(awaitViewpoint("n-0009"));
-    // Before the node was added, the viewpoint falls back to all nodes.
+    // This undo removes the added node, so the viewpoint falls back to all nodes.
     ASSERT_TRUE(lab.control(UndoAction{}).ok);
     EXPECT_TRUE(awaitViewpoint(""));
 }

@@ -120,7 +120,7 @@ TEST_F(LiveNetworkTest, IdentifiesCallerByIpAddress) {
     EXPECT_TRUE(gate->segmentDelay(now, caller, /*isOutgoing=*/true, 10));
     network().cut(kLabNode, kSerf);
     EXPECT_FALSE(gate->segmentDelay(now, caller, /*isOutgoing=*/true, 10));
-    // With two external nodes at that IP address, either may be the caller.
+    // If two external nodes share an IP address, an inbound connection may come from either one.
     network().healAll();
     live.attach(kGo, loopback(7951), /*external=*/true);
     const net::StreamPeerId either = gate->identifyPeer(loopback(50124), /*dialed=*/false);

@@ -42,11 +42,11 @@ TEST(Pacer, ClampsSpeed) {
 TEST(Pacer, CatchesUpSmallLagAndDropsLargeLag) {
     Pacer pacer;
     pacer.anchor(kStart, base::Instant{});
-    // A lag of 100 ms is caught up.
+    // The pacer catches up on a lag of 100 ms.
     pacer.limitLag(kStart + std::chrono::seconds(1), base::Instant{std::chrono::milliseconds(900)});
     EXPECT_EQ(pacer.targetTime(kStart + std::chrono::seconds(1)),
               base::Instant{std::chrono::seconds(1)});
-    // A lag of 500 ms is dropped.
+    // The pacer does not catch up on a lag of 500 ms.
     pacer.limitLag(kStart + std::chrono::seconds(2),
                    base::Instant{std::chrono::milliseconds(1500)});
     EXPECT_EQ(pacer.targetTime(kStart + std::chrono::seconds(2)),

@@ -188,7 +188,8 @@ TEST_F(Commands, BroadcastLimitMatchesReportedLimit) {
          {std::pair{limits.broadcast, true}, std::pair{raw, false}}) {
         EXPECT_FALSE(
             session.execute(BroadcastCommand{base::Bytes(limit + 1, 'x'), type, envelope}).ok);
-        // Without peers the broadcast stays queued, so only its first result arrives.
+        // Without peers the broadcast stays queued, so the command reports an intermediate result
+        // but no final one.
         const swim::CommandId id =
             session->submit(BroadcastCommand{base::Bytes(limit, 'x'), type, envelope});
         const auto* queued = session.awaitEvent<swim::CommandResult>(

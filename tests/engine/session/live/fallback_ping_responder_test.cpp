@@ -84,7 +84,7 @@ TEST(FallbackPingResponder, AcksQueuedPingsAfterSleep) {
         node.responder->sleepFor(2 * kEngineStallThreshold);
         EXPECT_EQ(node.ackedSeqNo(), seqNo);
     }
-    // Sleeping must not block the destructor.
+    // The destructor must not block while the responder is sleeping.
     node.responder->sleepFor(std::chrono::hours(1));
 }
 

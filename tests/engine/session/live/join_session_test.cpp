@@ -53,7 +53,8 @@ TEST(JoinSession, BacksOffOnlyWhileHealthy) {
     LiveSettings settings = memberSettings("one");
     settings.pollInterval = 100ms;
     settings.idleBackoff = true;
-    // Custom metadata hides that these are Swimscope nodes, which never cause findings.
+    // Swimscope nodes never cause findings, so use custom metadata to disguise the peers as
+    // ordinary nodes.
     const auto other = [](const std::string& name) {
         LiveSettings result = memberSettings(name);
         result.meta = base::toBytes("other");
@@ -64,7 +65,8 @@ TEST(JoinSession, BacksOffOnlyWhileHealthy) {
         return round.interval == 600ms;
     };
     ASSERT_TRUE(pair.a.awaitEvent<poller::PollProgress>(isBackedOff));
-    // This node causes a warning but keeps responding and changes no member list after its join.
+    // The similar name "Two" causes a warning. The node keeps responding, and the member lists do
+    // not change after it has joined.
     SessionHarness similar(withSeed(other("Two"), pair.a));
     ASSERT_TRUE(pair.a.awaitEvent<events::StatusUpdated>([](const events::StatusUpdated& update) {
         return update.status->headline.severity == diagnosis::Severity::Warning;

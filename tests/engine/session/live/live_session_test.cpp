@@ -184,7 +184,8 @@ TEST(LiveSession, AddsASuffixWhenTheDefaultNameIsInUse) {
     EXPECT_TRUE(awaitState(joiner, Kind::Joined));
 }
 
-/// A lone Serf agent would shut itself down after a name conflict.
+/// The join must be refused, because a Serf agent without peers would shut itself down after the
+/// name conflict.
 TEST(LiveSession, DoesNotJoinSeedWithSameName) {
     SessionHarness holder(agent("twin"));
     SessionHarness joiner(memberSettings("twin"));

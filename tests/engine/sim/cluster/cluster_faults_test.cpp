@@ -159,7 +159,8 @@ TEST_F(ClusterFaults, PartlyDisabledProcessStaysAlive) {
     m_cluster.runFor(60s);
     EXPECT_EQ(reportedState(1, 3), swim::State::Alive);
     apply(Disable{3});
-    // Host 3 is re-enabled first. Without TCP it would suspect host 4, which could not refute.
+    // Host 3 must be re-enabled before gossip is disabled on host 4. Without TCP, host 3 would
+    // suspect host 4, and host 4 could not refute the suspicion.
     apply(Disable{4, Disable::Part::Gossip});
     m_cluster.runFor(60s);
     EXPECT_EQ(reportedState(1, 4), swim::State::Alive);

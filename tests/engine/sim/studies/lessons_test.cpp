@@ -144,7 +144,8 @@ TEST_P(Lesson, AssertionsHold) {
 TEST_P(Lesson, CorrectChoicesHaveAssertions) {
     for (const auto& [at, question] : entriesOfType<Prediction>()) {
         for (const Prediction::Choice& choice : question.choices) {
-            // This choice is about a larger cluster; see AThousandNodesTakeTwiceAsLong.
+            // This choice describes a larger cluster, so the lesson cannot assert it. The test
+            // AThousandNodesTakeTwiceAsLong checks it instead.
             const bool elsewhere = choice.text.at("") == "about twice as long";
             EXPECT_TRUE(!choice.correct || choice.assertion || elsewhere) << choice.text.at("");
         }

@@ -36,7 +36,7 @@ TEST(RunLog, RestartClearsDeadState) {
     run.advance({atSecond(20)}, kNoLimit);
     ASSERT_TRUE(run.applyAction(Fault{Restart{3, false, {}}}));
     run.advance({atSecond(30)}, kNoLimit);
-    // A node that has reaped the host and not yet relisted it reports no state for it.
+    // After the restart, no node reports the host as suspect, dead or left.
     EXPECT_EQ(run.log().stateTally().stateCounts(3), (std::array<std::uint32_t, 4>{}));
     const auto kinds = markKindsFor(run.log(), 3);
     EXPECT_EQ(std::count(kinds.begin(), kinds.end(), MarkKind::Started), 1);

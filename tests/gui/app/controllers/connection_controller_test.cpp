@@ -203,7 +203,7 @@ private Q_SLOTS:
             QCOMPARE(fresh.id + fresh.name + fresh.settings.seeds.join(','), QString());
             QVERIFY(fresh.settings.keys.isEmpty());
         });
-        // A different button edits the current connection.
+        // The cluster button opens the dialog for the current connection instead of a new one.
         withConnectionDialog(
             [](ConnectionDialog& dialog) {
                 QCOMPARE(dialog.profile().name, QStringLiteral("lab"));

@@ -137,7 +137,7 @@ private Q_SLOTS:
 
     void drawnPartitionSplitsClusterUntilHealed() {
         press("mapPartition");
-        // Draw around the right half of the ring.
+        // Drag a lasso around the right half of the ring.
         const QRect area = map().rect();
         const QPoint top(area.center().x() + 2, 4);
         const QPoint bottom(area.center().x() + 2, area.height() - 4);

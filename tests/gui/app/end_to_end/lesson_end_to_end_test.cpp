@@ -117,7 +117,9 @@ private Q_SLOTS:
             QTRY_VERIFY_WITH_TIMEOUT(isFinished() || isWaiting(), kTimeoutMs);
             if (!isFinished()) {
                 const bool showsExplanation = m_fixture->find<QLabel>("lessonBecause").isVisible();
-                // A fast run may reach the next question before the test sees it running.
+                // At high speed, the lab may pause at the next question before the test observes
+                // that it resumed. Detect progress by comparing the time and the displayed question
+                // instead.
                 const auto progress = [this] {
                     return std::make_tuple(lab().frame().now, text("lessonQuestion"),
                                            m_fixture->find<QLabel>("lessonBecause").isVisible());

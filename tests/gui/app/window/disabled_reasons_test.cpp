@@ -24,7 +24,8 @@ class DisabledReasonsTest : public QObject {
     static void checkMenu(QMenu& menu, QStringList& found) {
         Q_EMIT menu.aboutToShow();
         for (const QAction* action : menu.actions()) {
-            // An action without a tool tip returns its text instead. Section titles are exempt.
+            // QAction::toolTip() returns the action's text if no tool tip is set. Menu section
+            // titles need no tool tip.
             const bool lacksToolTip = action->toolTip() == QAction(action->text()).toolTip();
             if (!action->isEnabled() && action->isVisible() && !action->isSeparator() &&
                 action->objectName() != "faultTitle" && (lacksToolTip || !menu.toolTipsVisible())) {

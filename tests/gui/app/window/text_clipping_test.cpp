@@ -59,8 +59,8 @@ class TextClippingTest : public QObject {
 
     MainWindow& window() { return *m_fixture->window; }
 
-    /// Returns a node name of almost 70 characters with the number in the middle, or a short name
-    /// if tool tips do not count.
+    /// Returns a node name of almost 70 characters with the number in the middle. Returns a short
+    /// name if the text must fit without tool tips.
     std::string nodeName(int number) const {
         return m_tooltips == Tooltips::NotAllowed
                    ? "web-" + std::to_string(number)

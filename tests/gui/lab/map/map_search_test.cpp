@@ -52,7 +52,8 @@ private Q_SLOTS:
         const MapLayout layout = makeMatrix(100);
         const QPointF first = layout.at(0);
         const double step = layout.pitch();
-        // The triangle covers three corner cells and excludes the diagonal one.
+        // The triangle contains the corner cell and its right and lower neighbors, but not its
+        // diagonal neighbor.
         const QPolygonF lasso{{first + QPointF(-1, -1), first + QPointF(1.3 * step, -1),
                                first + QPointF(-1, 1.3 * step)}};
         const std::vector<int> taken = layout.nodesInside(lasso);

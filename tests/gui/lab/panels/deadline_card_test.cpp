@@ -40,7 +40,8 @@ private Q_SLOTS:
         QCOMPARE(card.summaryText(),
                  QStringLiteral("Declared dead in 31.0 s, unless it refutes that."));
         QCOMPARE(text(card, "deadlineLeft0"), QStringLiteral("31.0 s"));
-        // 36 s - log(2)/log(3) * 30 s, minus the 5 s already elapsed.
+        // One confirmation reduces the timeout to 36 s - log(2)/log(3) * 30 s = 17.1 s, of which 5
+        // s have elapsed.
         QCOMPARE(text(card, "deadlineLeft1"), QStringLiteral("12.1 s"));
         QCOMPARE(text(card, "deadlineLeft2"), QStringLiteral("1.0 s"));
         QCOMPARE(text(card, "deadlineWho0"), QStringLiteral("alone"));

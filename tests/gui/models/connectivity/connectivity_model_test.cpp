@@ -185,7 +185,8 @@ private Q_SLOTS:
         QVERIFY(!model.failure().empty());
     }
 
-    /// A result from before a node stopped responding is neither current nor an anomaly.
+    /// Once a node stops responding, its earlier probe results are stale and no longer count as
+    /// anomalies.
     void linksOfDownNodeAreStale() {
         ConnectivityModel model;
         EventBuilder events;

@@ -13,8 +13,8 @@ class NodeFilterTest : public QObject {
 
     static constexpr qint64 kNow = 1000000;
 
-    /// Returns a suspect node in zone b with a 60 ms RTT, last seen 12 s ago, on which 2 of 3
-    /// observers agree.
+    /// Returns a suspect node in zone "b" that has a 60 ms RTT and was last seen 12 s ago. Two of
+    /// three observers agree on its state.
     static NodeRecord makeDatabaseNode() {
         NodeRecord record;
         record.name = QStringLiteral("db-3");

@@ -76,7 +76,8 @@ private Q_SLOTS:
         sim::TraceMessage again = *original;
         *again.arrival += std::chrono::milliseconds(1);
         trace.messages.push_back(again);
-        // Add gossip about other nodes that is sent to the subject.
+        // Add a gossip message that is sent to the traced node but carries no update about that
+        // node.
         again.update.reset();
         again.aboutSubject = true;
         again.kind = sim::MessageKind::Gossip;

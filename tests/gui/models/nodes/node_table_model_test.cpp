@@ -295,7 +295,8 @@ private Q_SLOTS:
         m_model->setFilter({});
         QSignalSpy changed(m_model.get(), &QAbstractItemModel::dataChanged);
         applyEvents(addPollRound(events, {MemberViewBuilder("e").add("y")}));
-        // The agreement changed in all three rows, which takes a single signal.
+        // The observer agreement changed in all three rows. The model must report this with a
+        // single signal.
         QCOMPARE(changed.count(), 1);
         QCOMPARE(changed[0].at(0).toModelIndex().row(), 0);
         QCOMPARE(changed[0].at(1).toModelIndex().row(), 2);

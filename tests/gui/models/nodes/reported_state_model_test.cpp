@@ -16,8 +16,8 @@ namespace poller = swimscope::poller;
 class ReportedStateModelTest : public QObject {
     Q_OBJECT
 
-    /// An observer's member list with its entry for node x, and the second at which it was first
-    /// polled.
+    /// An observer's member list with an entry for node "x". `second` is the time of the first
+    /// poll, in seconds.
     struct PolledView {
         MemberViewBuilder table;
         int second = 1;

@@ -50,7 +50,7 @@ private Q_SLOTS:
     }
 
     void fitsLongAxisLabels() {
-        // Ink in the leftmost pixel column would mean that an axis label is clipped.
+        // A painted pixel in the leftmost column would mean that an axis label is clipped.
         RttChart chart;
         chart.resize(300, chart.height());
         for (const double rtt : {0.03, 3.0, 1500.0, 30000.0}) {
