@@ -88,7 +88,7 @@ bool isFinding(ChangeKind kind) {
 
 }  // namespace
 
-QStringList selectedCellNodes(const diagnosis::Change& change) {
+QStringList affectedNodes(const diagnosis::Change& change) {
     QStringList names;
     for (const std::string& name : change.culprits) {
         names << TextFormat::nodeName(name);
@@ -101,7 +101,7 @@ EventLine makeChangeLine(const events::EventRecord& report, const diagnosis::Cha
     line.at = WallClock::fromEvent(report).toWallTime(change.at);
     line.instant = change.at;
     line.kind = ChangeText::kindLabel(change.kind);
-    line.node = selectedCellNodes(change).join(QStringLiteral(", "));
+    line.node = affectedNodes(change).join(QStringLiteral(", "));
     line.detail = capitalizedText(change.text);
     line.source = ChangeText::tr("all together", "whose word it is: that of all members");
     line.severity = toLogSeverity(change.severity);

@@ -5,7 +5,7 @@
 namespace swimscope::gui {
 
 /// Returns the display name of the changed node, or the names of the nodes that a finding blames.
-QStringList selectedCellNodes(const diagnosis::Change& change);
+QStringList affectedNodes(const diagnosis::Change& change);
 /// Converts a cluster change to an event log line, dated when the change happened rather than when
 /// it was detected.
 EventLine makeChangeLine(const events::EventRecord& report, const diagnosis::Change& change);

@@ -434,7 +434,7 @@ std::size_t EventLine::memoryUsage() const {
 
 QStringList EventLine::members() const {
     const auto* change = record ? std::get_if<diagnosis::Change>(&record->event) : nullptr;
-    return change != nullptr ? selectedCellNodes(*change)
+    return change != nullptr ? affectedNodes(*change)
            : node.isEmpty()  ? QStringList()
                              : QStringList{node};
 }
