@@ -38,7 +38,7 @@ private Q_SLOTS:
     void cleanup() { QLocale::setDefault(QLocale::c()); }
 
     void formatsEveryAction_data() {
-        QTest::addColumn<QString>("words");
+        QTest::addColumn<QString>("expected");
         const std::vector<std::pair<const char*, const char*>> rows{
             {"kill n-0003", "n-03 is killed"},
             {"pause n-0003", "n-03 is paused"},
