@@ -119,8 +119,9 @@ struct EndpointCheckResult {
     /// Result of the reverse probes, in which the endpoint is asked over UDP to ping this host.
     /// `sent` is 0 if none was requested.
     PingResult reversePing;
-    /// Whether a reverse probe was requested. `self` is its target address.
+    /// True if the node was asked to ping this host (a reverse probe).
     bool reversePingRequested = false;
+    /// The address of this host that the reverse probe targets.
     base::Endpoint self;
     /// The node name used in the named UDP pings.
     std::string pingedName;

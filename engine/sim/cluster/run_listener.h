@@ -42,7 +42,7 @@ public:
 /// A node's externally visible state after an input, passed to a RunChecker.
 struct NodeSample {
     base::Instant now{};
-    /// True if the input was expire().
+    /// True if this step was triggered by a timer, through a call to the node's expire().
     bool expired = false;
     std::optional<base::Instant> deadline;
     /// Number of queued broadcasts. The queue is measured only occasionally, and the value is 0 in

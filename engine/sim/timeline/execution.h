@@ -28,9 +28,9 @@ struct RunGoal {
     static RunGoal at(const RunPosition& position) { return {position.at, position.steps}; }
 };
 
-/// One execution of a script plus lab actions at fixed positions. The same inputs produce the same
-/// trace, so a run is rewound by starting a new execution. It advances in bounded increments to
-/// keep the caller responsive.
+/// Runs a simulation script and replays the user's recorded lab actions at their recorded
+/// positions. The same inputs produce the same trace, so a run is rewound by starting a new
+/// execution. An execution advances in bounded increments to keep the caller responsive.
 class Execution {
 public:
     using EventHandler = std::function<void(const events::EventRecord&)>;
@@ -57,8 +57,9 @@ public:
     /// Replaces the actions that have not been applied yet. Actions that were already applied are
     /// unchanged.
     void setActions(const std::vector<RecordedAction>& actions);
-    /// All actions of the run, and the number applied so far.
+    /// Returns all recorded lab actions, including those that have not been applied yet.
     const std::vector<RecordedAction>& actions() const { return m_actions; }
+    /// Returns the number of actions that have been applied.
     std::size_t appliedCount() const { return m_appliedCount; }
     /// Returns the errors of actions that could not be replayed at their recorded position.
     const std::vector<base::Phrase>& problems() const { return m_problems; }
