@@ -6,24 +6,24 @@
   <project_license>Apache-2.0</project_license>
   <name>Swimscope</name>
   <developer_name>The Swimscope authors</developer_name>
-  <summary>See a gossip cluster as its members see it</summary>
-  <summary xml:lang="zh-CN">像成员一样看 gossip 集群</summary>
+  <summary>Monitor and diagnose memberlist gossip clusters</summary>
+  <summary xml:lang="zh-CN">监控和诊断 memberlist Gossip 集群</summary>
   <description>
     <p>
-      Swimscope reads a cluster of Serf agents, Consul, Nomad, Alertmanagers or other programs on
-      HashiCorp memberlist, says what is wrong with it, and shows who believes what of whom.
+      Swimscope monitors clusters that use HashiCorp memberlist, such as Serf, Consul, Nomad and
+      Alertmanager. It compares the member lists of all nodes and diagnoses problems.
     </p>
     <p xml:lang="zh-CN">
-      Swimscope 读取由 Serf、Consul、Nomad、Alertmanager 或其他基于 HashiCorp memberlist 的程序组成的集群，
-      指出哪里出了问题，并显示谁怎样看待谁。
+      Swimscope 用于监控 Serf、Consul、Nomad、Alertmanager 等基于 HashiCorp memberlist 的集群，
+      可比较所有节点的成员表并诊断问题。
     </p>
     <ul>
-      <li>Reads members' tables without joining: no member lists it</li>
-      <li xml:lang="zh-CN">不加入即可读取成员的列表：没有成员会列出它</li>
-      <li>Joins as a full member, to hear and to send messages</li>
-      <li xml:lang="zh-CN">作为正式成员加入，收发消息</li>
-      <li>Teaches how gossip works, with a simulated cluster and lessons</li>
-      <li xml:lang="zh-CN">用模拟集群和课程讲解 gossip 的工作原理</li>
+      <li>Observe a cluster without joining it</li>
+      <li xml:lang="zh-CN">无需加入即可观察集群</li>
+      <li>Join a cluster to send and receive messages</li>
+      <li xml:lang="zh-CN">加入集群以收发消息</li>
+      <li>Learn the SWIM protocol with simulated clusters and lessons</li>
+      <li xml:lang="zh-CN">通过模拟集群和课程学习 SWIM 协议</li>
     </ul>
   </description>
   <categories>

@@ -47,8 +47,8 @@ void AppNode::command(base::Instant now, swim::CommandId id, swim::Command comma
     if (leave == nullptr || leave->silent) {
         m_node.command(now, id, std::move(command));
     } else if (m_pendingLeave) {
-        m_events.emplace_back(swim::Event(
-            swim::CommandResult{id, true, false, base::phrase("already leaving"), std::nullopt}));
+        m_events.emplace_back(swim::Event(swim::CommandResult{
+            id, true, false, base::phrase("The local node is already leaving"), std::nullopt}));
     } else {
         m_pendingLeave = id;
         m_leave = *leave;

@@ -52,13 +52,14 @@ swim::PayloadLimits PlainProtocol::payloadLimit(const swim::PayloadLimits& capac
 }
 
 base::Result<swim::Broadcast> PlainProtocol::wrapEvent(std::string_view, base::BytesView, bool) {
-    return base::Error{base::phrase("user events need the serf dialect")};
+    return base::Error{base::phrase("Cannot send: user events require a Serf or Consul cluster.")};
 }
 
 base::Status PlainProtocol::setTags(Tags tags) {
     if (!m_meta.empty() && m_tags.configured.empty()) {
-        return base::Error{base::phrase(
-            "tags would replace our metadata, which is free text; clear it with \"meta\" first")};
+        return base::Error{
+            base::phrase("Cannot set tags: they would overwrite the local node's raw metadata. Run "
+                         "\"meta\" to clear it first.")};
     }
     auto meta = encodeTagText(tags);
     if (!meta) {
@@ -66,7 +67,7 @@ base::Status PlainProtocol::setTags(Tags tags) {
     }
     if (meta->size() > kMaxMetaBytes) {
         return base::Error{
-            base::phrase("the tags take {0} bytes; {1} fit", meta->size(), kMaxMetaBytes)};
+            base::phrase("Tags too large: {0} bytes (maximum {1})", meta->size(), kMaxMetaBytes)};
     }
     m_meta = *std::move(meta);
     m_raw = false;
@@ -84,8 +85,8 @@ base::Bytes PlainProtocol::nodeMeta(std::size_t limit) {
 
 base::Status PlainProtocol::setMeta(base::BytesView meta) {
     if (meta.size() > kMaxMetaBytes) {
-        return base::Error{
-            base::phrase("the metadata takes {0} bytes; {1} fit", meta.size(), kMaxMetaBytes)};
+        return base::Error{base::phrase("Metadata too large: {0} bytes (maximum {1})", meta.size(),
+                                        kMaxMetaBytes)};
     }
     m_meta = base::toBytes(meta);
     m_raw = !m_meta.empty();

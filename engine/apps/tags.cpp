@@ -72,11 +72,12 @@ base::Result<base::Bytes> encodeTagText(const Tags& tags) {
     std::string text;
     for (const auto& [key, value] : tags) {
         if (key.empty() || hasWhitespace(key) || key.find('=') != std::string::npos) {
-            return base::Error{
-                base::phrase("the tag name \"{0}\" is empty or holds a blank or \"=\"", key)};
+            return base::Error{base::phrase(
+                "Invalid tag name \"{0}\": must not be empty or contain whitespace or \"=\"", key)};
         }
         if (hasWhitespace(value)) {
-            return base::Error{base::phrase("the value of the tag \"{0}\" holds a blank", key)};
+            return base::Error{
+                base::phrase("Invalid value for tag \"{0}\": must not contain whitespace", key)};
         }
         text += (text.empty() ? "" : " ") + key + "=" + value;
     }

@@ -9,7 +9,7 @@ namespace {
 
 Error invalidCidrError(std::string_view text) {
     return Error{
-        base::phrase("\"{0}\" is not a block of addresses; write ADDRESS/PREFIX such as 10.0.0.0/8",
+        base::phrase("Invalid CIDR block \"{0}\": expected ADDRESS/PREFIX, such as 10.0.0.0/8",
                      std::string(text))};
 }
 

@@ -6,7 +6,7 @@
 namespace swimscope::base {
 
 void checkFailed(const char* file, int line) {
-    std::fprintf(stderr, "Swimscope has a fault of its own and ends: %s, line %d\n", file, line);
+    std::fprintf(stderr, "Swimscope: internal error: assertion failed at %s:%d\n", file, line);
     std::abort();
 }
 

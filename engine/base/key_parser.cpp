@@ -99,9 +99,9 @@ Status addKey(std::string_view word, std::size_t number, std::vector<Bytes>& key
         return {};
     }
     return isHex || isBase64
-               ? Error{phrase("a gossip key has 16, 24 or 32 bytes, key {0} has {1}", number,
+               ? Error{phrase("gossip key {0} is {1} bytes long (expected 16, 24 or 32)", number,
                               isBase64 ? base64.size() : hex.size())}
-               : Error{phrase("a gossip key is written in base64 or hex, key {0} is not", number)};
+               : Error{phrase("gossip key {0} is not valid base64 or hex", number)};
 }
 
 }  // namespace
@@ -129,7 +129,7 @@ Result<std::vector<Bytes>> parseKeys(std::string_view text) {
             return Error{status.error()};
         }
     }
-    return keys.empty() ? Result<std::vector<Bytes>>(Error{phrase("there is no key in it")})
+    return keys.empty() ? Result<std::vector<Bytes>>(Error{phrase("no gossip key found")})
                         : std::move(keys);
 }
 

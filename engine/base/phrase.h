@@ -38,7 +38,7 @@ public:
             if (text[i] == '{') {
                 if (i + 3 >= Size || text[i + 1] < '0' || text[i + 2] != '}' ||
                     static_cast<std::size_t>(text[i + 1] - '0') >= Count) {
-                    throw "a placeholder without an argument";
+                    throw "placeholder has no matching argument";
                 }
                 found[text[i + 1] - '0'] = true;
                 i += 2;
@@ -46,7 +46,7 @@ public:
         }
         for (std::size_t i = 0; i < Count; ++i) {
             if (!found[i]) {
-                throw "an argument without a placeholder";
+                throw "argument has no matching placeholder";
             }
         }
     }

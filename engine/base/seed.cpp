@@ -37,7 +37,8 @@ std::optional<Phrase> unknownInterfaceError(std::string_view host) {
     if (percent == std::string_view::npos || !IpAddress::parse(host.substr(0, percent))) {
         return std::nullopt;
     }
-    return phrase("this computer has no network interface \"{0}\"", host.substr(percent + 1));
+    return phrase("network interface \"{0}\" does not exist on this host",
+                  host.substr(percent + 1));
 }
 
 }  // namespace
@@ -66,18 +67,18 @@ Result<Seed> parseSeed(std::string_view text, std::uint16_t defaultPort) {
     std::string_view host = trimWhitespace(text);
     const auto slash = host.find('/');
     if (slash == 0) {
-        return Error{base::phrase("the node name before the slash is empty")};
+        return Error{base::phrase("missing node name before \"/\"")};
     }
     if (slash != std::string_view::npos) {
         seed.name = std::string(host.substr(0, slash));
         host.remove_prefix(slash + 1);
         if (IpAddress::parse(seed.name) && host.find_first_not_of("0123456789") == host.npos) {
-            return Error{base::phrase("it is a whole network; name one member of it")};
+            return Error{base::phrase("expected the address of one node, not a CIDR block")};
         }
     }
     const HostPort parts = splitHostPort(host);
     if (text.find("://") != std::string_view::npos) {
-        return Error{base::phrase("it is a web address; leave out what stands before the host")};
+        return Error{base::phrase("a URL is not supported (remove the scheme)")};
     }
     if (parts.port) {
         const auto port = parsePort(*parts.port);
@@ -88,18 +89,19 @@ Result<Seed> parseSeed(std::string_view text, std::uint16_t defaultPort) {
     }
     host = parts.host;
     if (host.empty()) {
-        return Error{base::phrase("there is no host in it")};
+        return Error{base::phrase("missing host")};
     }
     if (host.find_first_of(" \t\r\n") != std::string_view::npos) {
-        return Error{base::phrase("a host name holds no blanks")};
+        return Error{base::phrase("the host name contains whitespace")};
     }
     seed.host = std::string(host);
     seed.ip = IpAddress::parse(host);
     if (seed.ip && seed.ip->isV4() && seed.ip->bytes()[0] >= 224) {
-        return Error{base::phrase("{0} is no address of a single computer", host)};
+        return Error{base::phrase("{0} is not a unicast address", host)};
     }
     if (seed.ip && seed.ip->isV6() && seed.ip->isLinkLocal() && seed.ip->scopeId() == 0) {
-        return Error{base::phrase("it leads nowhere without an interface, as in {0}%eth0", host)};
+        return Error{
+            base::phrase("a link-local address requires an interface, such as {0}%eth0", host)};
     }
     if (seed.ip) {
         return seed;
@@ -108,7 +110,7 @@ Result<Seed> parseSeed(std::string_view text, std::uint16_t defaultPort) {
         return Error{*std::move(reason)};
     }
     if (host.find(':') != std::string_view::npos) {
-        return Error{base::phrase("its colons make no IPv6 address")};
+        return Error{base::phrase("malformed IPv6 address")};
     }
     return seed;
 }
@@ -119,7 +121,7 @@ Result<Endpoint> parseIpPort(std::string_view text, const Endpoint& defaults) {
     if (parts.port) {
         const auto port = parsePort(*parts.port);
         if (!port) {
-            return Error{phrase("a port is a number from 0 to 65535, \"{0}\" is not", *parts.port)};
+            return Error{phrase("port \"{0}\" is not a number from 0 to 65535", *parts.port)};
         }
         result.port = *port;
     }

@@ -44,10 +44,10 @@ std::optional<Phrase> fileTypeError(const std::string& path) {
     std::error_code ignored;
     switch (std::filesystem::status(path, ignored).type()) {
         case std::filesystem::file_type::directory:
-            return phrase("{0} is a folder", path);
+            return phrase("{0} is a directory", path);
         case std::filesystem::file_type::character:
         case std::filesystem::file_type::block:
-            return phrase("{0} is a device", path);
+            return phrase("{0} is a device file", path);
         default:
             return std::nullopt;
     }
@@ -58,7 +58,7 @@ Result<std::string> readFile(const std::string& path, std::size_t maxBytes) {
         return Error{*std::move(other)};
     }
     const auto failure = [&path] {
-        return Error{phrase("{0} cannot be read: {1}", path, std::string(std::strerror(errno)))};
+        return Error{phrase("Cannot read {0}: {1}", path, std::string(std::strerror(errno)))};
     };
     // O_NONBLOCK prevents open() from blocking on a pipe that has no writer.
     const Descriptor file{::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC)};
@@ -76,7 +76,7 @@ Result<std::string> readFile(const std::string& path, std::size_t maxBytes) {
         text.resize(before + static_cast<std::size_t>(std::max<ssize_t>(count, 0)));
         if (count == 0 && isPipe && text.empty()) {
             if (++retries > kPipeRetries) {
-                return Error{phrase("{0} is a pipe, and nobody writes to it", path)};
+                return Error{phrase("{0} is a pipe with no writer", path)};
             }
             ::poll(nullptr, 0, kPipeRetryMs);
         } else if (count == 0) {
@@ -88,13 +88,13 @@ Result<std::string> readFile(const std::string& path, std::size_t maxBytes) {
             return failure();
         }
     }
-    return Error{phrase("{0} has more than {1} bytes", path, maxBytes)};
+    return Error{phrase("{0} is larger than {1} bytes", path, maxBytes)};
 }
 
 Result<std::string> readTextFile(const std::string& path, std::size_t maxBytes) {
     auto text = readFile(path, maxBytes);
     if (text && !isText(*text)) {
-        return Error{phrase("{0} is no text", path)};
+        return Error{phrase("{0} is not a text file", path)};
     }
     return text;
 }

@@ -62,7 +62,7 @@ std::string unackedLeaveDir() {
     const std::string folder = settings != nullptr && *settings == '/' ? std::string(settings)
                                : home != nullptr && *home == '/' ? std::string(home) + "/.config"
                                                                  : std::string();
-    return folder.empty() ? folder : folder + "/swimscope/unheard";
+    return folder.empty() ? folder : folder + "/swimscope/pending-leaves";
 }
 
 /// Prints the help, version or error text from a parser and returns its exit code.
@@ -148,9 +148,8 @@ int node(Arguments arguments) {
 
 /// Entry points in the order of kSubcommands.
 constexpr std::array<int (*)(Arguments), cli::kSubcommands.size()> kPrograms{
-    runPollSubcommand<cli::PollSubcommand::Fetch>,
-    runPollSubcommand<cli::PollSubcommand::Poll>,
-    runPollSubcommand<cli::PollSubcommand::SampleGossip>,
+    runPollSubcommand<cli::PollSubcommand::Members>,
+    runPollSubcommand<cli::PollSubcommand::Status>,
     runPollSubcommand<cli::PollSubcommand::Connectivity>,
     runPollSubcommand<cli::PollSubcommand::Doctor>,
     lab,

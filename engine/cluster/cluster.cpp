@@ -113,7 +113,7 @@ std::unique_ptr<Cluster> Cluster::create(Config config, std::string& error) {
     auto impl = std::make_unique<Impl>();
     impl->handlers = config;
     if (!impl->inbox.isValid()) {
-        error = "this process has too many files open";
+        error = "too many open files";
         return nullptr;
     }
     auto member = cluster::MemberThread::start(std::move(config), impl->inbox);

@@ -108,9 +108,9 @@ void Inbox::afterAdd(bool wasEmpty) {
 std::optional<Inbox::Item> Inbox::next() {
     const std::lock_guard lock(m_mutex);
     if (const std::uint64_t dropped = std::exchange(m_dropped, 0); dropped > 0) {
-        return Notice{
-            std::to_string(dropped) +
-            " messages or notices were dropped: the program did not ask for them in time"};
+        return Notice{std::to_string(dropped) +
+                      " messages or notices were dropped because the application did not dispatch "
+                      "them in time"};
     }
     if (empty()) {
         return std::nullopt;

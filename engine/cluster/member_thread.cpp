@@ -40,19 +40,21 @@ std::uint64_t randomSeed() {
 struct WarningFormatter {
     std::string operator()(const swim::Conflict& event) const {
         const std::string name(event.existing.name());
-        return name + " is at " + event.existing.identity->address().toString() +
-               ", and somebody at " + event.other.toString() + " says that it is " + name;
+        return name + " is listed at " + event.existing.identity->address().toString() +
+               ", but a node at " + event.other.toString() + " also claims the name " + name;
     }
     std::string operator()(const swim::NameTaken& event) const {
-        return event.holder.ip.empty() ? "our name is free again, and we are a member"
-                                       : "our name is still held by " + event.holder.toString() +
-                                             ", so we are no member until the others forget it";
+        return event.holder.ip.empty()
+                   ? "name conflict resolved: the local node has joined the cluster"
+                   : "name conflict: the local node's name is still registered to " +
+                         event.holder.toString() +
+                         ", so the local node cannot join until peers reap that entry";
     }
     std::string operator()(const swim::UdpBlocked& event) const {
-        return event.node + " answers by TCP but not by UDP, which may be blocked";
+        return event.node + " responds over TCP but not UDP; UDP may be blocked";
     }
     std::string operator()(const swim::Rejected& event) const {
-        return "not accepted from " + event.from.toString() + ": " + event.reason.text();
+        return "rejected a message from " + event.from.toString() + ": " + event.reason.text();
     }
     template <typename Other>
     std::string operator()(const Other&) const {
@@ -103,7 +105,9 @@ base::Status MemberThread::bind(Settings settings) {
     if (m_address.ip.isUnspecified()) {
         m_address.ip = net::chooseAdvertiseAddress(bound.ip, settings.routeHint);
         if (m_address.ip.isLoopback()) {
-            postNotice("this computer has no network address: only its own programs can reach us");
+            postNotice(
+                "this host has no network address, so the local node is reachable only from this "
+                "host");
         }
     }
     swim::Options& options = settings.options;

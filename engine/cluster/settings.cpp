@@ -37,7 +37,7 @@ base::Status parseAddresses(const Config& config, Settings& settings) {
     const auto bind =
         base::parseIpPort(config.bind, {base::IpAddress::v4(0, 0, 0, 0), kDefaultPort});
     if (!bind) {
-        return base::Error{base::phrase("the bind address is wrong: {0}", bind.error().phrase())};
+        return base::Error{base::phrase("Invalid bind address: {0}", bind.error().phrase())};
     }
     settings.bind = *bind;
     if (config.advertise.empty()) {
@@ -46,11 +46,12 @@ base::Status parseAddresses(const Config& config, Settings& settings) {
     const auto advertise = base::parseIpPort(config.advertise, {});
     if (!advertise) {
         return base::Error{
-            base::phrase("the advertise address is wrong: {0}", advertise.error().phrase())};
+            base::phrase("Invalid advertise address: {0}", advertise.error().phrase())};
     }
     if (advertise->ip.empty() || advertise->ip.isUnspecified()) {
         return base::Error{base::phrase(
-            "the advertise address must be one that peers can dial, {0} is not", config.advertise)};
+            "Invalid advertise address {0}: expected an IP address that peers can connect to",
+            config.advertise)};
     }
     settings.advertise = *advertise;
     return {};
@@ -61,8 +62,7 @@ base::Status parseSeeds(const Config& config, Settings& settings) {
         const auto seed = base::parseSeed(text, kDefaultPort);
         if (!seed) {
             return base::Error{
-                base::phrase("\"{0}\" is not an address of a member, {1}; write HOST, HOST:PORT or "
-                             "NAME/HOST:PORT",
+                base::phrase("Invalid seed \"{0}\": {1}. Use HOST, HOST:PORT or NAME/HOST:PORT.",
                              text, seed.error().phrase())};
         }
         settings.routeHint = settings.routeHint ? settings.routeHint : seed->ip;
@@ -73,7 +73,7 @@ base::Status parseSeeds(const Config& config, Settings& settings) {
 base::Status parseSecurity(const Config& config, Settings& settings) {
     if (config.label.size() > wire::kMaxLabel) {
         return base::Error{
-            base::phrase("a label has at most 255 bytes, this one has {0}", config.label.size())};
+            base::phrase("Label too long: {0} bytes (maximum 255)", config.label.size())};
     }
     settings.security.label = config.label;
     std::vector<base::Bytes> keys;
@@ -98,7 +98,7 @@ base::Status checkMeta(std::string_view meta) {
     return meta.size() <= wire::kMaxMeta
                ? base::Status()
                : base::Status(base::Error{
-                     base::phrase("metadata has at most 512 bytes, this has {0}", meta.size())});
+                     base::phrase("Metadata too large: {0} bytes (maximum 512)", meta.size())});
 }
 
 base::Result<Settings> parseConfig(const Config& config) {

@@ -378,9 +378,11 @@ std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snap
     std::move(plain.begin(), plain.end(), std::back_inserter(all));
     if (nameConflictSeenAt && snapshot.now() < *nameConflictSeenAt + kNameConflictTtl) {
         all.push_back(FindingBuilder(CauseCode::DuplicateName, Severity::Warning, self)
-                          .text(base::phrase("the name {0} is taken by {1}, so nobody lists us",
+                          .text(base::phrase("Duplicate node name: {0} is already used by {1}",
                                              self, nameHolder.toString()))
-                          .advice(base::phrase("Join under another name."))
+                          .evidence(base::phrase(
+                              "The cluster does not list the local node because of this conflict"))
+                          .advice(base::phrase("Join with a different node name."))
                           .culprit(self)
                           .build());
     }
@@ -397,8 +399,8 @@ void Analyzer::Impl::addAddressEvidence(const ClusterSnapshot& snapshot, Finding
     for (const std::string& name : finding.nodes) {
         const auto member = snapshot.matrix().findMember(name);
         if (member && finding.evidence.size() < kMaxEvidenceLines) {
-            finding.evidence.push_back(
-                base::phrase("{0} is at {1}", name, snapshot.status(*member).address().toString()));
+            finding.evidence.push_back(base::phrase("Address of {0}: {1}", name,
+                                                    snapshot.status(*member).address().toString()));
         }
     }
 }
@@ -476,13 +478,13 @@ void Analyzer::Impl::collectChanges(base::Instant now, const ClusterStatus& next
                            *next.connectionLostSince,
                            {},
                            Severity::Critical,
-                           base::phrase("nobody answers us any more")});
+                           base::phrase("Connection lost: no node is responding")});
     } else if (!next.connectionLostSince && wasDisconnected) {
         changes.push_back({Change::Kind::ConnectionRestored,
                            now,
                            {},
                            Severity::Info,
-                           base::phrase("members answer us again")});
+                           base::phrase("Connection restored")});
     }
 }
 
@@ -556,6 +558,10 @@ void Analyzer::handleLocalLeave(std::string_view address) {
         m_impl->matrix.removeMembers({name});
     }
     setLocalName({});
+}
+
+bool Analyzer::isUdpUnavailable() const {
+    return m_impl->reachability.isUdpUnavailable();
 }
 
 void Analyzer::setInboundUdpReachable(bool reachable) {

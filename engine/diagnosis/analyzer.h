@@ -69,6 +69,8 @@ public:
     /// Records whether UDP packets from nodes reach this host. Call it only if that was tested and
     /// TCP works.
     void setInboundUdpReachable(bool reachable);
+    /// Returns true if nodes respond over TCP but none acks this host's UDP pings.
+    bool isUdpUnavailable() const;
     /// Adds addresses of this host. See ReachabilityTracker::addLocalAddresses(). Nodes on this
     /// host do not count as responding while its network is down.
     void addLocalAddresses(const std::vector<base::IpAddress>& addresses);

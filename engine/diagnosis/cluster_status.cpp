@@ -28,19 +28,19 @@ void VerdictCounts::add(const NodeVerdict& nodeVerdict) {
 
 Change makeJoinChange(const wire::Identity& newcomer, base::Instant at) {
     return {Change::Kind::Joined, at, std::string(newcomer.name()), Severity::Info,
-            base::phrase("{0} came, at {1}", newcomer.name(), newcomer.address().toString())};
+            base::phrase("{0} joined ({1})", newcomer.name(), newcomer.address().toString())};
 }
 
 const char* changeName(Change::Kind kind) {
     switch (kind) {
         case Change::Kind::Joined:
-            return "came";
+            return "joined";
         case Change::Kind::Suspected:
             return "suspected";
         case Change::Kind::Died:
             return "died";
         case Change::Kind::Returned:
-            return "returned";
+            return "recovered";
         case Change::Kind::Left:
             return "left";
         case Change::Kind::Disputed:
@@ -54,15 +54,15 @@ const char* changeName(Change::Kind kind) {
         case Change::Kind::Restarted:
             return "restarted";
         case Change::Kind::FindingBegan:
-            return "finding-began";
+            return "finding-active";
         case Change::Kind::FindingEnded:
-            return "finding-ended";
+            return "finding-resolved";
         case Change::Kind::ConnectionLost:
-            return "went-blind";
+            return "connection-lost";
         case Change::Kind::ConnectionRestored:
             break;
     }
-    return "sees-again";
+    return "connection-restored";
 }
 
 const MemberStatus* ClusterStatus::find(std::string_view name) const {

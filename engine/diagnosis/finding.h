@@ -23,11 +23,11 @@ struct Finding {
     /// Identifies what the finding is about. Together with `cause`, it forms the finding's stable
     /// key.
     std::string subject;
-    /// A one-sentence summary that names the culprit.
+    /// The title: the condition and its subject, in about 70 characters at most.
     base::Phrase text;
     /// Supporting evidence, at most kMaxEvidenceLines lines.
     std::vector<base::Phrase> evidence;
-    /// The recommended action, in one sentence.
+    /// The recommended action, starting with an imperative.
     base::Phrase advice;
     /// True if the advice is to remove a node from the cluster. That requires proof that the node
     /// is gone.

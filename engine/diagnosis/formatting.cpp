@@ -45,8 +45,7 @@ Phrase formatReport(const std::string& reporter, const poller::ViewRow& row) {
 
 Phrase formatReport(const std::vector<std::string>& reporters, poller::ReportedState state,
                     std::uint32_t incarnation) {
-    return plural(reporters.size(), "{0} holds it {1} at incarnation {2}",
-                  "{0} hold it {1} at incarnation {2}", formatList(reporters, 8),
+    return phrase("Reported as {1} by {0} at incarnation {2}", formatList(reporters, 8),
                   formatReportedState(state), incarnation);
 }
 
@@ -56,19 +55,18 @@ Phrase formatLabeledNames(const Phrase& description, const std::vector<std::stri
 
 Phrase formatPartition(const std::vector<std::vector<std::string>>& groups) {
     constexpr std::size_t kMaxGroups = 6;
-    Phrase all = formatList(groups[0], 4);
+    std::string sizes = std::to_string(groups[0].size());
     for (std::size_t i = 1; i < groups.size() && i < kMaxGroups; ++i) {
-        all = phrase("{0} | {1}", all, formatList(groups[i], 4));
+        sizes += " + " + std::to_string(groups[i].size());
     }
     if (groups.size() > kMaxGroups) {
-        all = phrase("{0} | {1}", all, phrase("{0} more", groups.size() - kMaxGroups));
+        sizes += " + ...";
     }
-    return groups.size() == 2 ? phrase("split in two: {0}", all)
-                              : phrase("split in {0}: {1}", groups.size(), all);
+    return phrase("Network partition: {0} groups ({1} nodes)", groups.size(), sizes);
 }
 
 Phrase formatObserverCount(std::size_t count) {
-    return counted(count, "{0} observer", "{0} observers");
+    return counted(count, "{0} node", "{0} nodes");
 }
 
 }  // namespace swimscope::diagnosis

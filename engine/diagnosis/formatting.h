@@ -26,11 +26,11 @@ Phrase formatState(swim::State state);
 Phrase formatReport(const std::string& reporter, const poller::ViewRow& row);
 Phrase formatReport(const std::vector<std::string>& reporters, poller::ReportedState state,
                     std::uint32_t incarnation);
-/// Formats a label followed by names, for example "dead: a and b".
+/// Formats a label followed by names, for example "Encrypted: a and b".
 Phrase formatLabeledNames(const Phrase& description, const std::vector<std::string>& names);
-/// Formats the groups of a partition, separated by "|".
+/// Formats a partition title such as "Network partition: 2 groups (4 + 3 nodes)".
 Phrase formatPartition(const std::vector<std::vector<std::string>>& groups);
-/// Formats a count such as "3 observers".
+/// Formats a count such as "3 nodes".
 Phrase formatObserverCount(std::size_t count);
 
 }  // namespace swimscope::diagnosis

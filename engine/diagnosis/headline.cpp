@@ -68,7 +68,7 @@ Headline summarizeDeadNodes(const std::vector<Finding>& findings) {
         }
     }
     headline.text =
-        phrase("{0} members are dead: {1}", headline.nodes.size(), formatList(headline.nodes));
+        phrase("{0} nodes down: {1}", headline.nodes.size(), formatList(headline.nodes));
     return headline;
 }
 
@@ -145,40 +145,40 @@ Headline summarizeWithoutProblems(const ClusterStatus& status) {
     }
     Headline headline;
     if (expected == 0) {
-        headline.text = phrase("No member is known yet.");
+        headline.text = phrase("No nodes discovered yet");
     } else if (const Finding* explanation = findExplanatoryInfo(status)) {
         headline = summarizeFinding(*explanation);
         headline.healthy = responding == expected;
     } else if (!silent.empty()) {
-        headline.text = phrase("{0} of {1} answer, and {2} was asked in vain.", responding,
-                               counted(expected, "{0} member", "{0} members"), formatList(silent));
+        headline.text = phrase("{0} of {1} responding, no response from {2}", responding,
+                               counted(expected, "{0} node", "{0} nodes"), formatList(silent));
     } else if (responding == 0) {
-        headline.text = phrase("{0} known, none asked: nothing is measured.",
-                               counted(expected, "{0} member", "{0} members"));
+        headline.text =
+            phrase("{0} discovered, none polled yet", counted(expected, "{0} node", "{0} nodes"));
     } else if (responding < expected) {
-        headline.text = phrase(
-            "{0} of {1} were asked: they answer and agree; the others are "
-            "not measured.",
-            responding, counted(expected, "{0} member", "{0} members"));
+        headline.text = phrase("{0} of {1} polled, no issues found so far", responding,
+                               counted(expected, "{0} node", "{0} nodes"));
     } else if (!status.unreachableAddresses.empty()) {
         std::vector<std::string> addresses;
         for (const base::Endpoint& address : status.unreachableAddresses) {
             addresses.push_back(address.toString());
         }
-        headline.text = swimscopeCount == expected
-                            ? phrase("Nobody could be read at {0}.", formatList(addresses))
-                            : phrase("{0}, and nobody could be read at {1}.",
-                                     counted(expected, "{0} member answers", "{0} members answer"),
-                                     formatList(addresses));
+        headline.text =
+            swimscopeCount == expected
+                ? phrase("Cannot poll {0}", formatList(addresses))
+                : phrase("{0}, cannot poll {1}",
+                         counted(expected, "{0} node responding", "{0} nodes responding"),
+                         formatList(addresses));
     } else {
         headline.healthy = true;
-        headline.text = expected == 1 ? phrase("The only member answers.")
-                        : agree       ? phrase("All {0} members answer and agree.", expected)
-                                      : phrase("All {0} members answer.", expected);
+        headline.text = expected == 1 ? phrase("Healthy: 1 node alive")
+                        : agree ? phrase("Healthy: all {0} nodes alive, views consistent", expected)
+                                : phrase("Healthy: all {0} nodes alive", expected);
         if (!departed.empty()) {
-            headline.text = plural(departed.size(), "{0} {1}, a Swimscope, ended without leaving.",
-                                   "{0} {1}, all of them Swimscopes, ended without leaving.",
-                                   headline.text, formatList(departed));
+            headline.text =
+                plural(departed.size(), "{0} (Swimscope node {1} exited without leaving)",
+                       "{0} (Swimscope nodes {1} exited without leaving)", headline.text,
+                       formatList(departed));
         }
     }
     return headline;
@@ -221,7 +221,7 @@ Headline makeHeadline(const ClusterStatus& status) {
     if (status.connectionLostSince) {
         return {false,
                 Severity::Critical,
-                phrase("Nobody answers us: what is shown is old."),
+                phrase("Connection lost: no node is responding, showing stale data"),
                 Headline::Page::Nodes,
                 {},
                 status.connectionLostSince,

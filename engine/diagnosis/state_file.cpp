@@ -123,7 +123,7 @@ std::string serializeStateFile(const std::vector<SavedMember>& members) {
 
 base::Result<std::vector<SavedMember>> parseStateFile(std::string_view text) {
     if (takeUntil(text, '\n') != kHeader) {
-        return base::Error{base::phrase("it is no record of members that this program can read")};
+        return base::Error{base::phrase("unrecognized state file format")};
     }
     std::vector<SavedMember> members;
     while (!text.empty() && members.size() < kMaxTracked) {

@@ -6,7 +6,7 @@ namespace swimscope::events {
 
 namespace {
 
-constexpr std::array kModeNames{"peek", "tap", "join"};
+constexpr std::array kModeNames{"observe-tcp", "observe", "join"};
 
 }  // namespace
 
@@ -24,8 +24,8 @@ std::optional<AccessMode> parseAccessMode(std::string_view name) {
 }
 
 const char* connectionStateName(ConnectionState::Kind kind) {
-    constexpr std::array kNames{"reading", "looking", "joining", "joined", "refused",
-                                "alone",   "offline", "leaving", "left"};
+    constexpr std::array kNames{"observing", "connecting", "joining", "joined", "refused",
+                                "alone",     "offline",    "leaving", "left"};
     return kNames[static_cast<std::size_t>(kind)];
 }
 

@@ -15,7 +15,7 @@ namespace swimscope::events {
 /// one retransmission of each piggybacked broadcast. Neither mode announces the local node. Join
 /// makes it a member that peers list and probe.
 enum class AccessMode : std::uint8_t { ObserveTcp, Observe, Join };
-/// Returns "peek", "tap" or "join".
+/// Returns "observe-tcp", "observe" or "join".
 const char* accessModeName(AccessMode mode);
 std::optional<AccessMode> parseAccessMode(std::string_view name);
 
@@ -32,6 +32,7 @@ struct ConnectionState {
         Leaving,
         Left,
     };
+    /// The mode in effect. Observe mode falls back to ObserveTcp while no node acks UDP pings.
     AccessMode mode = AccessMode::ObserveTcp;
     Kind kind = Kind::Observing;
     base::Instant since{};
@@ -51,7 +52,7 @@ struct ConnectionState {
 constexpr std::uint64_t connectivityPacketCount(std::uint64_t members) {
     return members * members;
 }
-/// Returns the stable name of a state for use in scripts, such as "reading" or "looking".
+/// Returns the stable name of a state for use in scripts, such as "observing" or "connecting".
 const char* connectionStateName(ConnectionState::Kind kind);
 
 }  // namespace swimscope::events

@@ -118,7 +118,7 @@ base::Result<base::Bytes> encodeQuery(std::uint16_t id, std::string_view name) {
         name.remove_suffix(1);
     }
     if (name.empty() || name.size() > kMaxHostName) {
-        return base::Error{base::phrase("a host name has 1 to 253 characters")};
+        return base::Error{base::phrase("the host name must be 1 to 253 characters long")};
     }
     const std::uint16_t type = isServiceName(name) ? kTypeSrv : kTypeAny;
     base::Bytes out;
@@ -130,7 +130,8 @@ base::Result<base::Bytes> encodeQuery(std::uint16_t id, std::string_view name) {
     while (true) {
         const std::string_view label = name.substr(0, name.find('.'));
         if (label.empty() || label.size() > kMaxDnsLabel) {
-            return base::Error{base::phrase("each part of a host name has 1 to 63 characters")};
+            return base::Error{
+                base::phrase("each label of the host name must be 1 to 63 characters long")};
         }
         out.push_back(static_cast<std::uint8_t>(label.size()));
         out.insert(out.end(), label.begin(), label.end());
@@ -153,11 +154,11 @@ base::Result<DnsAnswer> decodeAnswer(base::BytesView message, std::uint16_t id) 
     const std::size_t answers = std::min<std::size_t>(reader.u16(), kMaxDnsRecords);
     reader.take(4);
     if (reader.failed() || gotId != id || (flags & kFlagResponse) == 0) {
-        return base::Error{base::phrase("the DNS server answered something else")};
+        return base::Error{base::phrase("unexpected response from the DNS server")};
     }
     if ((flags & kMaskFailure) != 0) {
         return base::Error{
-            base::phrase("the DNS server answered with error {0}", flags & kMaskFailure)};
+            base::phrase("the DNS server returned error code {0}", flags & kMaskFailure)};
     }
     for (std::uint16_t i = 0; i < questions && !reader.failed(); ++i) {
         reader.skipName();
@@ -168,7 +169,7 @@ base::Result<DnsAnswer> decodeAnswer(base::BytesView message, std::uint16_t id) 
         readRecord(message, reader, answer);
     }
     if (reader.failed()) {
-        return base::Error{base::phrase("the answer of the DNS server is cut off")};
+        return base::Error{base::phrase("truncated DNS response")};
     }
     return answer;
 }

@@ -45,7 +45,7 @@ base::Phrase describeError(const std::error_code& original) {
     }
     if (error == std::errc::invalid_argument) {
         return base::phrase(
-            "Invalid address; one that begins with fe80 needs its interface, as in fe80::1%eth0");
+            "Invalid address (a link-local address requires an interface, such as fe80::1%eth0)");
     }
     if (error == std::errc::message_size) {
         return base::phrase("Message too long");

@@ -154,8 +154,9 @@ void GatedMachine::streamAccepted(base::Instant now, ExchangeId id, const base::
 void GatedMachine::streamData(base::Instant now, ExchangeId id, base::BytesView bytes) {
     setNow(now);
     if (m_inboxBytes > kMaxBufferedStreamBytes) {
-        m_streams.resetStream(m_now, id,
-                              {io::Failure::Reset, base::phrase("the program does not read")});
+        m_streams.resetStream(
+            m_now, id,
+            {io::Failure::Reset, base::phrase("receive buffer full (the process is not reading)")});
         return;
     }
     m_streams.handleInput(m_now, id, bytes.size(),

@@ -53,7 +53,8 @@ void GatedStreams::handleInput(base::Instant now, ExchangeId id, std::size_t byt
         return;
     }
     if (found->second.bufferedBytes + bytes > kMaxBufferedStreamBytes) {
-        resetStream(now, id, {io::Failure::Reset, base::phrase("too much of the stream waits")});
+        resetStream(now, id,
+                    {io::Failure::Reset, base::phrase("too much data buffered on the connection")});
         return;
     }
     found->second.bufferedBytes += bytes;
@@ -155,9 +156,7 @@ void GatedStreams::flushIncoming(base::Instant now, Stream& stream) {
 
 bool GatedStreams::checkFinished(base::Instant now, ExchangeId id, Stream& stream) {
     if (stream.dialDeadline && !stream.closed && *stream.dialDeadline <= now) {
-        m_callbacks.failed(
-            now, id,
-            {io::Failure::TimedOut, base::phrase("the connection was not answered in time")});
+        m_callbacks.failed(now, id, {io::Failure::TimedOut, base::phrase("Connection timed out")});
         return true;
     }
     const bool closedBeforeDial =

@@ -230,7 +230,7 @@ void Resolver::State::resolve(const std::string& host, std::uint16_t port, Done 
     }
     if (host.empty() || host.size() > kMaxHostName) {
         loop.post([request] {
-            request->complete({}, base::phrase("a host name has 1 to 253 characters"));
+            request->complete({}, base::phrase("the host name must be 1 to 253 characters long"));
         });
         return;
     }
@@ -264,7 +264,9 @@ void Resolver::State::startLookups() {
             return [onResult, answer = lookupFunction(host)] { onResult(answer); };
         });
         if (!started) {
-            loop.post([onResult] { onResult({{}, base::phrase("there is no thread to ask on")}); });
+            loop.post([onResult] {
+                onResult({{}, base::phrase("cannot start a resolver thread")});
+            });
         }
     }
 }
@@ -284,9 +286,8 @@ void Resolver::State::handleLookup(std::uint64_t id, const LookupResult& answer)
     base::LocalizedText reason;
     if (addresses.empty()) {
         reason = answer.reason.empty()
-                     ? base::phrase("the name {0} could not be found", request->host)
-                     : base::phrase("the name {0} could not be found: {1}", request->host,
-                                    answer.reason);
+                     ? base::phrase("cannot resolve {0}", request->host)
+                     : base::phrase("cannot resolve {0}: {1}", request->host, answer.reason);
     }
     request->complete(std::move(addresses), std::move(reason));
 }

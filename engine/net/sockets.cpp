@@ -77,22 +77,21 @@ asio::error_code bindBoth(BoundSocket& bound, const asio::ip::address& address,
 
 base::Phrase describeBindError(const base::Endpoint& at, const asio::error_code& error) {
     if (error == asio::error::address_in_use) {
-        return base::phrase("{0} is in use by another program", at.toString());
+        return base::phrase("Cannot listen on {0}: address already in use", at.toString());
     }
     if (error == asio::error_code(EADDRNOTAVAIL, asio::system_category())) {
-        return base::phrase("{0} is not an address of this computer", at.ip.toString());
+        return base::phrase("Cannot listen on {0}: not an address of this host", at.ip.toString());
     }
     if (error == asio::error::access_denied) {
-        return base::phrase("port {0} needs more privileges than this program has", at.port);
+        return base::phrase("Cannot listen on port {0}: permission denied", at.port);
     }
-    return base::phrase("{0} cannot be listened on: {1}", at.toString(), describeError(error));
+    return base::phrase("Cannot listen on {0}: {1}", at.toString(), describeError(error));
 }
 
 base::Result<BoundSocket> bindOne(Loop& loop, const base::Endpoint& at) {
     const auto address = toAsio(at.ip);
     if (!address) {
-        return base::Error{
-            base::phrase("{0} is not an address that can be listened on", at.toString())};
+        return base::Error{base::phrase("Cannot listen on {0}: invalid address", at.toString())};
     }
     BoundSocket bound{tcp::acceptor(loop.context()), udp::socket(loop.context()), {}};
     asio::error_code error;
@@ -121,7 +120,8 @@ base::Result<std::unique_ptr<Sockets>> Sockets::bind(Loop& loop, const base::End
 base::Result<std::unique_ptr<Sockets>> Sockets::bind(Loop& loop,
                                                      std::span<const base::Endpoint> at) {
     if (at.empty() || at.size() > kMaxBound) {
-        return base::Error{base::phrase("a node listens on 1 to {0} addresses", kMaxBound)};
+        return base::Error{
+            base::phrase("Invalid number of bind addresses: expected 1 to {0}", kMaxBound)};
     }
     std::unique_ptr<Sockets> sockets(new Sockets());
     for (base::Endpoint endpoint : at) {

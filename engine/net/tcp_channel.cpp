@@ -128,7 +128,8 @@ bool TcpChannel::State::ensureAcceptCapacity() {
     if (!idlest || loop.now() < idlest->activity().since + kIdleGracePeriod) {
         return false;
     }
-    idlest->reset({Failure::Other, base::phrase("stream closed: too many are open")});
+    idlest->reset(
+        {Failure::Other, base::phrase("TCP connection closed: too many open connections")});
     return true;
 }
 
@@ -217,8 +218,7 @@ void TcpChannel::open(ExchangeId id, const base::Endpoint& to, base::Duration ti
     const auto address = toAsio(to.ip);
     if (!address) {
         stream->failLater(
-            {Failure::Unreachable,
-             base::phrase("{0} is not an address that can be dialled", to.toString())});
+            {Failure::Unreachable, base::phrase("invalid destination address {0}", to.toString())});
         return;
     }
     stream->dial({*address, to.port}, timeout);

@@ -29,8 +29,7 @@ void TcpStream::dial(const tcp::endpoint& to, base::Duration timeout) {
     if (const asio::error_code error = openSocket(m_socket, to.protocol())) {
         return failLater(toNetworkError(error));
     }
-    expireAfter(timeout,
-                {io::Failure::TimedOut, base::phrase("the connection was not answered in time")});
+    expireAfter(timeout, {io::Failure::TimedOut, base::phrase("Connection timed out")});
     m_socket.async_connect(to, [self = shared_from_this()](const asio::error_code& error) {
         if (self->m_closed) {
             return;
@@ -117,7 +116,8 @@ void TcpStream::append(base::Bytes bytes) {
         return;
     }
     if (m_queuedBytes + bytes.size() > kMaxQueuedPerStream) {
-        failLater({io::Failure::Other, base::phrase("the peer reads too slowly")});
+        failLater(
+            {io::Failure::Other, base::phrase("send queue full (the peer is reading too slowly)")});
         return;
     }
     m_queuedBytes += bytes.size();

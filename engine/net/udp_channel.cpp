@@ -66,7 +66,8 @@ std::optional<io::NetworkError> UdpChannel::send(const base::Endpoint& to, base:
     if (!address) {
         return io::NetworkError{
             io::Failure::NoNetwork,
-            base::phrase("{0} cannot be reached from an address of another family", to.toString())};
+            base::phrase("{0} is not in the address family (IPv4 or IPv6) of the bind address",
+                         to.toString())};
     }
     asio::error_code error;
     m_state->socket.send_to(asio::buffer(bytes.data(), bytes.size()), {*address, to.port}, 0,

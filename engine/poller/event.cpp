@@ -13,7 +13,7 @@ const char* fetchErrorName(FetchError kind) {
         case FetchError::Forbidden:
             return "forbidden";
         case FetchError::AddressUnavailable:
-            return "addressGone";
+            return "addressUnavailable";
         case FetchError::TimedOut:
             return "timedOut";
         case FetchError::Unresponsive:
@@ -21,13 +21,13 @@ const char* fetchErrorName(FetchError kind) {
         case FetchError::Closed:
             return "closed";
         case FetchError::Truncated:
-            return "brokenOff";
+            return "truncated";
         case FetchError::KeyMismatch:
-            return "keyDiffers";
+            return "keyMismatch";
         case FetchError::InvalidResponse:
-            return "notUnderstood";
+            return "invalidResponse";
         case FetchError::Skipped:
-            return "notAsked";
+            return "skipped";
         case FetchError::Other:
             break;
     }

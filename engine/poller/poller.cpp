@@ -28,11 +28,11 @@ void Poller::Impl::command(base::Instant at, PollerCommandId id, PollerCommand c
         for (const auto& activity : activities) {
             activity->stop(at);
         }
-        context.completeCommand(id, /*ok=*/true, base::phrase("stopped"));
+        context.completeCommand(id, /*ok=*/true, base::phrase("Polling stopped"));
         return;
     }
     if (!dispatch([&](Activity& activity) { return activity.handleCommand(at, id, command); })) {
-        context.completeCommand(id, /*ok=*/false, base::phrase("this watcher can not do that"));
+        context.completeCommand(id, /*ok=*/false, base::phrase("Unsupported command"));
     }
 }
 
@@ -51,7 +51,7 @@ void Poller::Impl::message(wire::MessageType type, base::BytesView body) {
     const auto pass = [&](const auto& decoded, auto offerTo) {
         if (!decoded) {
             reject(base::phrase(
-                "a {0} message can not be read: {1}",
+                "invalid {0} message: {1}",
                 std::string_view(wire::messageTypeName(static_cast<std::uint8_t>(type))),
                 decoded.error().phrase()));
             return;
@@ -89,8 +89,8 @@ void Poller::Impl::message(wire::MessageType type, base::BytesView body) {
 void Poller::Impl::fault(wire::PacketFault fault, const base::LocalizedText& reason,
                          base::BytesView) {
     const std::string name = wire::packetFaultName(fault);
-    reject(reason.empty() ? base::phrase("a datagram can not be read ({0})", name)
-                          : base::phrase("a datagram can not be read ({0}): {1}", name, reason));
+    reject(reason.empty() ? base::phrase("invalid packet ({0})", name)
+                          : base::phrase("invalid packet ({0}): {1}", name, reason));
 }
 
 void Poller::Impl::reject(base::LocalizedText reason) {

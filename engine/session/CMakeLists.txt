@@ -6,9 +6,9 @@ target_compile_definitions(swimscope_session PRIVATE SWIMSCOPE_VERSION="${PROJEC
 # Embed the example programs that the live lab offers for external nodes. The tests run the same
 # files.
 foreach(language py go cpp)
-  set(source ${PROJECT_SOURCE_DIR}/engine/examples/guest/guest.${language})
+  set(source ${PROJECT_SOURCE_DIR}/engine/examples/external_node/external_node.${language})
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
-  file(READ ${source} guest_${language})
+  file(READ ${source} external_node_${language})
 endforeach()
-configure_file(lab/guest_sources.cpp.in guest_sources.cpp @ONLY)
-target_sources(swimscope_session PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/guest_sources.cpp)
+configure_file(lab/example_sources.cpp.in example_sources.cpp @ONLY)
+target_sources(swimscope_session PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/example_sources.cpp)

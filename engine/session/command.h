@@ -68,7 +68,7 @@ struct SetMetaCommand {
 struct SetTagsCommand {
     apps::Tags tags;
 };
-/// Requests a NodeMetrics event with all counters, followed by a result such as "health score 0
+/// Requests a NodeMetrics event with all counters, followed by a result such as "Health score: 0
 /// (healthy)".
 struct HealthCommand {};
 /// Lists or changes the gossip keys. The result text contains the number of keys, never the keys

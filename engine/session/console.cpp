@@ -28,7 +28,8 @@ base::Result<base::Bytes> readPayload(Arguments& arguments, bool hex) {
     }
     base::Bytes bytes;
     if (!base::fromHex(text, bytes)) {
-        return base::Error{base::phrase("--hex wants pairs of hexadecimal digits")};
+        return base::Error{
+            base::phrase("Invalid --hex payload: expected pairs of hexadecimal digits")};
     }
     return bytes;
 }
@@ -44,7 +45,7 @@ struct SendOptions {
 /// Returns the error for an unknown option, so that a mistyped option is not sent as part of the
 /// message.
 base::Error makeOptionError(Arguments& arguments) {
-    return {base::phrase("Invalid option {0}: run help for the options, or quote the text.",
+    return {base::phrase("Invalid option {0}. Run help to list the options, or quote the text.",
                          base::truncateText(arguments.take(), kMaxQuotedLength))};
 }
 
@@ -65,15 +66,14 @@ SendOptions takeOptions(Arguments& arguments, bool isUnicast) {
 
 Parsed parseMembers(Arguments& arguments) {
     if (!arguments.empty()) {
-        return base::Error{base::phrase("members takes no arguments")};
+        return base::Error{base::phrase("Usage: members")};
     }
     return line(MembersCommand{});
 }
 
 Parsed parseJoin(Arguments& arguments) {
     if (arguments.empty()) {
-        return base::Error{
-            base::phrase("join wants at least one address: join [--merge] [NAME/]HOST[:PORT] ...")};
+        return base::Error{base::phrase("Usage: join [--merge] [NAME/]HOST[:PORT] ...")};
     }
     const bool allowMerge = arguments.takeIf("--merge");
     return line(JoinCommand{base::splitAddresses(arguments.takeAll()), allowMerge});
@@ -81,7 +81,7 @@ Parsed parseJoin(Arguments& arguments) {
 
 Parsed parseLeave(Arguments& arguments) {
     if (!arguments.empty()) {
-        return base::Error{base::phrase("leave takes no arguments")};
+        return base::Error{base::phrase("Usage: leave")};
     }
     return line(LeaveCommand{});
 }
@@ -93,7 +93,7 @@ Parsed parseMode(Arguments& arguments) {
     const auto mode =
         arguments.remaining() == 1 ? events::parseAccessMode(arguments.take()) : std::nullopt;
     if (!mode) {
-        return base::Error{base::phrase("contact is peek, tap or join")};
+        return base::Error{base::phrase("Invalid mode: expected observe, observe-tcp or join")};
     }
     return line(SetModeCommand{*mode});
 }
@@ -105,7 +105,7 @@ Parsed parseSend(Arguments& arguments) {
     }
     if (arguments.remaining() < 2) {
         return base::Error{
-            base::phrase("send wants a node and a text: send [--best-effort] NODE TEXT")};
+            base::phrase("Usage: send [--best-effort] [--envelope] [--hex] NODE TEXT")};
     }
     SendCommand send;
     send.node = arguments.take();
@@ -126,7 +126,7 @@ Parsed parseBroadcast(Arguments& arguments) {
         return makeOptionError(arguments);
     }
     if (arguments.empty()) {
-        return base::Error{base::phrase("broadcast wants a text: broadcast TEXT")};
+        return base::Error{base::phrase("Usage: broadcast [--envelope] [--hex] TEXT")};
     }
     auto payload = readPayload(arguments, options.hex);
     if (!payload) {
@@ -146,7 +146,7 @@ Parsed parseEvent(Arguments& arguments) {
         return makeOptionError(arguments);
     }
     if (arguments.empty()) {
-        return base::Error{base::phrase("event wants a name: event [--coalesce] NAME [PAYLOAD]")};
+        return base::Error{base::phrase("Usage: event [--coalesce] NAME [PAYLOAD]")};
     }
     event.name = arguments.take();
     if (!arguments.empty()) {
@@ -165,7 +165,7 @@ Parsed parseNode(Arguments& arguments, base::Phrase usage) {
 
 Parsed parsePing(Arguments& arguments) {
     if (arguments.remaining() != 1 && arguments.remaining() != 2) {
-        return base::Error{base::phrase("ping wants one node: ping NODE [IP[:PORT]]")};
+        return base::Error{base::phrase("Usage: ping NODE [IP[:PORT]]")};
     }
     PingCommand ping;
     ping.node = arguments.take();
@@ -174,26 +174,24 @@ Parsed parsePing(Arguments& arguments) {
 }
 
 Parsed parseKill(Arguments& arguments) {
-    return parseNode<KillNodeCommand>(arguments,
-                                      base::phrase("kill wants one node of the demo: kill NODE"));
+    return parseNode<KillNodeCommand>(arguments, base::phrase("Usage: kill NODE"));
 }
 
 Parsed parseRestart(Arguments& arguments) {
-    return parseNode<RestartNodeCommand>(
-        arguments, base::phrase("restart wants one node of the demo: restart NODE"));
+    return parseNode<RestartNodeCommand>(arguments, base::phrase("Usage: restart NODE"));
 }
 
 Parsed parseAcknowledge(Arguments& arguments) {
     const bool undo = arguments.takeIf("--undo");
     if (arguments.remaining() != 1) {
-        return base::Error{base::phrase("Invalid arguments: expected acknowledge [--undo] NODE")};
+        return base::Error{base::phrase("Usage: acknowledge [--undo] NODE")};
     }
     return line(AcknowledgeCommand{arguments.take(), !undo});
 }
 
-Parsed parseFind(Arguments& arguments) {
+Parsed parseLocate(Arguments& arguments) {
     if (!arguments.empty()) {
-        return base::Error{base::phrase("find takes no arguments")};
+        return base::Error{base::phrase("Usage: locate")};
     }
     return line(LocateFailedCommand{});
 }
@@ -201,7 +199,7 @@ Parsed parseFind(Arguments& arguments) {
 Parsed parseConnectivity(Arguments& arguments) {
     const bool confirmed = arguments.takeIf("--yes");
     if (!arguments.empty()) {
-        return base::Error{base::phrase("links takes no argument but --yes")};
+        return base::Error{base::phrase("Usage: connectivity [--yes]")};
     }
     return line(ConnectivityCommand{confirmed});
 }
@@ -219,20 +217,20 @@ Parsed parseTag(Arguments& arguments) {
     for (const std::string& pair : arguments.takeAll()) {
         const std::size_t equals = pair.find('=');
         if (equals == std::string::npos || equals == 0) {
-            return base::Error{base::phrase("a tag is written KEY=VALUE, \"{0}\" is not",
+            return base::Error{base::phrase("Invalid tag \"{0}\": expected KEY=VALUE",
                                             base::truncateText(pair, kMaxQuotedLength))};
         }
         set.tags[pair.substr(0, equals)] = pair.substr(equals + 1);
     }
     if (set.tags.empty()) {
-        return base::Error{base::phrase("tag wants at least one KEY=VALUE; KEY= removes a tag")};
+        return base::Error{base::phrase("Usage: tag KEY=VALUE ... (KEY= removes a tag)")};
     }
     return line(std::move(set));
 }
 
 Parsed parseHealth(Arguments& arguments) {
     if (!arguments.empty()) {
-        return base::Error{base::phrase("health takes no arguments")};
+        return base::Error{base::phrase("Usage: health")};
     }
     return line(HealthCommand{});
 }
@@ -246,7 +244,7 @@ Parsed parseVerify(Arguments& arguments) {
     const std::string state = arguments.remaining() == 1 ? arguments.take() : "";
     const bool known = direction == "incoming" || direction == "outgoing" || direction == "both";
     if (!known || (state != "on" && state != "off")) {
-        return base::Error{base::phrase("verify wants: verify incoming|outgoing|both on|off")};
+        return base::Error{base::phrase("Usage: verify [incoming|outgoing|both on|off]")};
     }
     if (direction != "outgoing") {
         verify.incoming = state == "on";
@@ -267,7 +265,7 @@ Parsed parseKeys(Arguments& arguments) {
         {"remove", KeysCommand::Action::Remove}};
     const auto action = kActions.find(arguments.take());
     if (action == kActions.end() || arguments.remaining() != 1) {
-        return base::Error{base::phrase("keys wants: keys [list], or keys add|use|remove BASE64")};
+        return base::Error{base::phrase("Usage: keys [list], or keys add|use|remove BASE64")};
     }
     KeysCommand keys;
     keys.action = action->second;
@@ -297,61 +295,68 @@ struct CommandSpec {
 };
 
 constexpr std::array<CommandSpec, 25> kCommandSpecs{{
-    {"members", "members", "Shows every known member and its state.", parseMembers},
+    {"members", "members", "List all known nodes and their states.", parseMembers},
     {"join", "join [--merge] [NAME/]HOST[:PORT] ...",
-     "Joins the cluster of these seeds; only with --merge where that makes one of two.", parseJoin},
-    {"contact", "contact [peek | tap | join]",
-     "Says where we stand, or changes what we may send: read only, ping too, or be a member.",
+     "Join a cluster through these seeds. Use --merge to allow merging separate clusters.",
+     parseJoin},
+    {"mode", "mode [observe | observe-tcp | join]",
+     "Show the connection state, or set the mode: observe polls and pings, observe-tcp polls over "
+     "TCP only, and join becomes a cluster member.",
      parseMode},
-    {"leave", "leave", "Leaves the cluster, so that the others see us as left.", parseLeave},
+    {"leave", "leave", "Leave the cluster gracefully.", parseLeave},
     {"send", "send [--best-effort] [--envelope] [--hex] NODE TEXT",
-     "Send TEXT byte for byte over TCP, or UDP with --best-effort. --envelope adds the sender, the "
-     "time and an ID, which only Swimscope nodes decode. To keep leading or trailing whitespace, "
-     "put the whole TEXT in double quotes; inside them, a backslash escapes a quote or a "
-     "backslash.",
+     "Send TEXT unchanged over TCP, or over UDP with --best-effort. --envelope adds the sender, "
+     "the time and an ID, which only Swimscope nodes decode. To keep leading or trailing "
+     "whitespace, put the whole TEXT in double quotes. Inside quotes, a backslash escapes a quote "
+     "or a backslash.",
      parseSend, true},
     {"broadcast", "broadcast [--envelope] [--hex] TEXT",
-     "Gossip TEXT byte for byte. With --envelope, Swimscope nodes also retransmit it.",
+     "Broadcast TEXT unchanged by gossip. With --envelope, Swimscope nodes also retransmit it.",
      parseBroadcast},
     {"event", "event [--coalesce] NAME [PAYLOAD]",
      "Send a Serf user event, in Consul's envelope if the cluster runs Consul. With --coalesce, "
      "Serf handlers receive only the last of several events with this name.",
      parseEvent},
     {"ping", "ping NODE [IP[:PORT]]",
-     "Asks a node for a sign of life and measures the time; the address is for one not listed.",
+     "Ping a node and show the round-trip time. Give an address if the node is not listed.",
      parsePing, true},
     {"meta", "meta [TEXT]",
      "Send TEXT unchanged as the metadata. Omit TEXT to restore the default.", parseMeta},
     {"tag", "tag KEY=VALUE ...",
      "Set tags of the local node; KEY= removes one. The swimscope tag is always added.", parseTag},
-    {"health", "health", "Shows how well this node keeps up, 0 is best, and what it has counted.",
+    {"health", "health", "Show the local node's health score (0 is healthy) and metrics.",
      parseHealth},
     {"keys", "keys [list | add BASE64 | use BASE64 | remove BASE64]",
-     "Counts or changes the gossip keys.", parseKeys},
-    {"verify", "verify [incoming | outgoing | both on | off]",
-     "Refuses plaintext, encrypts what we send; both off while a cluster gets its first key.",
+     "Show the number of gossip keys, or change the keyring.", parseKeys},
+    {"verify", "verify [incoming|outgoing|both on|off]",
+     "Show or set whether incoming and outgoing traffic must be encrypted. Turn both off while "
+     "enabling encryption on a running cluster.",
      parseVerify},
-    {"kill", "kill NODE", "Ends a node of the demo without a leave.", parseKill, true},
-    {"restart", "restart NODE", "Brings a killed node of the demo back.", parseRestart, true},
+    {"kill", "kill NODE", "Stop a node of the demo cluster without a graceful leave.", parseKill,
+     true},
+    {"restart", "restart NODE", "Restart a killed node of the demo cluster.", parseRestart, true},
     {"acknowledge", "acknowledge [--undo] NODE",
-     "Mark a dead node as known. Its state and its finding do not change.", parseAcknowledge, true},
-    {"find", "find", "Asks agents of Serf where those are whom only their own lists remember.",
-     parseFind},
-    {"peek", "peek HOST[:PORT]", "Reads one member's table without joining.",
+     "Acknowledge a dead node. Its state and its finding do not change.", parseAcknowledge, true},
+    {"locate", "locate",
+     "Query Serf agents for the addresses of failed nodes that are no longer in any member list.",
+     parseLocate},
+    {"fetch", "fetch HOST[:PORT]", "Fetch one node's member list without joining.",
      parsePollerCommand<parseFetch>},
-    {"sweep", "sweep [everywhere] [HOST[:PORT] ...]",
-     "Peeks at everybody that these members name; without an address, at all of our cluster.",
+    {"poll", "poll [--any-subnet] [HOST[:PORT] ...]",
+     "Poll every node that these seeds list (default: the current cluster). --any-subnet removes "
+     "the limit on hosts outside the seeds' subnets.",
      parsePollerCommand<parsePoll>},
-    {"tap", "tap [on | off]", "Pings members in turn and hears their gossip.",
+    {"gossip", "gossip [on | off]", "Start or stop pinging nodes to collect piggybacked gossip.",
      parsePollerCommand<parseSampleGossip>},
-    {"links", "links [--yes]",
-     "Asks every member to ping every other; who only reads is asked before, and --yes agrees.",
+    {"connectivity", "connectivity [--yes]",
+     "Measure connectivity between all pairs of nodes. In observe-tcp mode, confirm with --yes.",
      parseConnectivity},
-    {"doctor", "doctor HOST[:PORT] [NAME]", "Finds out why a contact fails.",
+    {"doctor", "doctor HOST[:PORT] [NAME]", "Diagnose why an address cannot be polled or joined.",
      parsePollerCommand<parseDoctor>},
-    {"stop", "stop", "Ends sweeps, the tap, links and pulses.", parsePollerCommand<parseStop>},
-    {"help", "help", "Shows this list.", nullptr},
-    {"quit", "quit", "Leaves and ends the program.", nullptr},
+    {"stop", "stop", "Stop polling, pings, connectivity measurements and reverse probes.",
+     parsePollerCommand<parseStop>},
+    {"help", "help", "List the console commands.", nullptr},
+    {"quit", "quit", "Leave the cluster and exit.", nullptr},
 }};
 
 /// Returns the candidates that start with `prefix`. If one of them needs quotes, all are quoted so
@@ -383,13 +388,19 @@ std::vector<std::string> commandOptions(std::string_view command) {
     if (command == "acknowledge") {
         return {"--undo"};
     }
-    if (command == "links") {
+    if (command == "connectivity") {
         return {"--yes"};
     }
     if (command == "verify") {
         return {"both", "incoming", "off", "on", "outgoing"};
     }
-    if (command == "tap") {
+    if (command == "mode") {
+        return {"join", "observe", "observe-tcp"};
+    }
+    if (command == "poll") {
+        return {"--any-subnet"};
+    }
+    if (command == "gossip") {
         return {"off", "on"};
     }
     if (command == "keys") {
@@ -406,7 +417,7 @@ base::Result<ConsoleLine> parseConsoleLine(std::string_view text) {
         return base::Error{tokens.error()};
     }
     if (tokens->empty()) {
-        return base::Error{base::phrase("nothing to do; help lists the commands")};
+        return base::Error{base::phrase("No command entered. Run help to list the commands.")};
     }
     const std::string name = tokens->front().text;
     Arguments arguments(text, *std::move(tokens));
@@ -421,7 +432,7 @@ base::Result<ConsoleLine> parseConsoleLine(std::string_view text) {
             return entry.parse(arguments);
         }
     }
-    return base::Error{base::phrase("there is no command \"{0}\"; help lists them",
+    return base::Error{base::phrase("Unknown command \"{0}\". Run help to list the commands.",
                                     base::truncateText(name, kMaxQuotedLength))};
 }
 

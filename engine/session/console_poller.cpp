@@ -6,15 +6,15 @@ namespace swimscope::session {
 
 base::Result<poller::PollerCommand> parseFetch(Arguments& arguments) {
     if (arguments.remaining() != 1) {
-        return base::Error{base::phrase("peek wants one address: peek HOST[:PORT]")};
+        return base::Error{base::phrase("Usage: fetch HOST[:PORT]")};
     }
     return poller::PollerCommand(poller::FetchMembers{arguments.take()});
 }
 
 base::Result<poller::PollerCommand> parsePoll(Arguments& arguments) {
-    const bool everywhere = arguments.takeIf("everywhere");
+    const bool anySubnet = arguments.takeIf("--any-subnet");
     return poller::PollerCommand(
-        poller::PollCluster{base::splitAddresses(arguments.takeAll()), {}, everywhere});
+        poller::PollCluster{base::splitAddresses(arguments.takeAll()), {}, anySubnet});
 }
 
 base::Result<poller::PollerCommand> parseSampleGossip(Arguments& arguments) {
@@ -23,14 +23,14 @@ base::Result<poller::PollerCommand> parseSampleGossip(Arguments& arguments) {
         arguments.takeIf("on");
     }
     if (!arguments.empty()) {
-        return base::Error{base::phrase("tap wants on or off")};
+        return base::Error{base::phrase("Usage: gossip [on | off]")};
     }
     return poller::PollerCommand(poller::SampleGossip{off ? -1.0 : 0.0});
 }
 
 base::Result<poller::PollerCommand> parseDoctor(Arguments& arguments) {
     if (arguments.remaining() != 1 && arguments.remaining() != 2) {
-        return base::Error{base::phrase("doctor wants an address: doctor HOST[:PORT] [NAME]")};
+        return base::Error{base::phrase("Usage: doctor HOST[:PORT] [NAME]")};
     }
     poller::CheckEndpoint diagnose;
     diagnose.address = arguments.take();
@@ -40,7 +40,7 @@ base::Result<poller::PollerCommand> parseDoctor(Arguments& arguments) {
 
 base::Result<poller::PollerCommand> parseStop(Arguments& arguments) {
     if (!arguments.empty()) {
-        return base::Error{base::phrase("stop takes no arguments")};
+        return base::Error{base::phrase("Usage: stop")};
     }
     return poller::PollerCommand(poller::StopPolling{});
 }

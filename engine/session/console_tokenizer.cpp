@@ -46,7 +46,7 @@ std::pair<std::vector<ConsoleToken>, bool> scanTokens(std::string_view line) {
 base::Result<std::vector<ConsoleToken>> tokenize(std::string_view line) {
     auto [tokens, closed] = scanTokens(line);
     if (!closed) {
-        return base::Error{base::phrase("a quote is opened and never closed")};
+        return base::Error{base::phrase("Missing closing quote")};
     }
     return std::move(tokens);
 }

@@ -17,13 +17,14 @@ KeysResult readKeyFile(const std::string& path) {
     }
     KeysResult keys = base::parseKeys(*text);
     return keys ? keys
-                : base::Error{base::phrase("the key file {0}: {1}", path, keys.error().phrase())};
+                : base::Error{
+                      base::phrase("Invalid key file {0}: {1}", path, keys.error().phrase())};
 }
 
 KeysResult readEnvironment(const std::string& value) {
     KeysResult keys = base::parseKeys(value);
     return keys ? keys
-                : base::Error{base::phrase("SWIMSCOPE_KEYS is set: {0}", keys.error().phrase())};
+                : base::Error{base::phrase("Invalid SWIMSCOPE_KEYS: {0}", keys.error().phrase())};
 }
 
 }  // namespace

@@ -19,12 +19,13 @@ namespace {
 
 base::Status checkName(const std::string& name) {
     if (name.size() > kMaxNodeName) {
-        return base::Error{base::phrase("a node name has at most {0} bytes, this one has {1}",
-                                        kMaxNodeName, name.size())};
+        return base::Error{
+            base::phrase("Node name too long: {1} bytes (maximum {0})", kMaxNodeName, name.size())};
     }
     if (!base::isPrintableUtf8(base::asBytes(name)) ||
         name.find_first_of("\t\n") != std::string::npos) {
-        return base::Error{base::phrase("a node name is printable text on one line")};
+        return base::Error{
+            base::phrase("Invalid node name: expected a single line of printable text")};
     }
     return {};
 }
@@ -42,16 +43,16 @@ constexpr std::array<std::string_view, 2> kServerRoles{"consul", "nomad"};
 base::Status checkMetadata(const LiveSettings& settings) {
     if (std::find(kApps.begin(), kApps.end(), settings.app) == kApps.end()) {
         return base::Error{
-            base::phrase("there is no dialect \"{0}\"; they are auto, plain, serf and alertmanager",
+            base::phrase("Invalid application \"{0}\": expected auto, plain, serf or alertmanager",
                          base::truncateText(settings.app, kMaxQuotedLength))};
     }
     if (settings.meta && settings.meta->size() > wire::kMaxMeta) {
         return base::Error{
-            base::phrase("metadata has at most 512 bytes, this has {0}", settings.meta->size())};
+            base::phrase("Metadata too large: {0} bytes (maximum 512)", settings.meta->size())};
     }
     if (settings.meta && !settings.tags.empty()) {
         return base::Error{
-            base::phrase("tags are written into the metadata: give tags or metadata, not both")};
+            base::phrase("Cannot set both tags and metadata: tags are stored in the metadata")};
     }
     if (auto reason = checkServerTags(
             settings, settings.meta ? apps::readTagsAsSerf(*settings.meta) : settings.tags)) {
@@ -70,14 +71,13 @@ base::Status checkMetadata(const LiveSettings& settings) {
 base::Status checkSeeds(SessionConfig& config) {
     const LiveSettings& settings = config.settings;
     if (settings.autoStart && settings.seeds.empty() && settings.mode != AccessMode::Join) {
-        return base::Error{base::phrase("watching begins at a member: give at least one address")};
+        return base::Error{base::phrase("Observe mode requires the address of at least one node")};
     }
     for (const std::string& seed : settings.seeds) {
         const auto parsed = base::parseSeed(seed, kDefaultPort);
         if (!parsed) {
             return base::Error{
-                base::phrase("\"{0}\" is not an address of a member, {1}; write HOST, HOST:PORT or "
-                             "NAME/HOST:PORT",
+                base::phrase("Invalid seed \"{0}\": {1}. Use HOST, HOST:PORT or NAME/HOST:PORT.",
                              base::truncateText(seed, kMaxQuotedLength), parsed.error().phrase())};
         }
         if (parsed->ip) {
@@ -91,13 +91,14 @@ base::Status checkSeeds(SessionConfig& config) {
         config.clusterIp = config.seedAddresses.front().first.ip;
     }
     if (settings.demoNodes > kMaxDemoNodes) {
-        return base::Error{base::phrase("a demo has at most {0} nodes", kMaxDemoNodes)};
+        return base::Error{
+            base::phrase("The demo cluster supports at most {0} nodes", kMaxDemoNodes)};
     }
     if (settings.protocolVersion < 1 || settings.protocolVersion > 5) {
-        return base::Error{base::phrase("the memberlist protocol is 1 to 5")};
+        return base::Error{base::phrase("Invalid memberlist protocol version: expected 1 to 5")};
     }
     if (settings.pollInterval < base::Duration::zero()) {
-        return base::Error{base::phrase("the time between two rounds cannot be less than nothing")};
+        return base::Error{base::phrase("The poll interval must not be negative")};
     }
     return {};
 }
@@ -127,9 +128,10 @@ base::Status checkAddresses(SessionConfig& config) {
     for (const std::string& text : base::splitAddresses({&settings.bind, 1})) {
         const auto bind = base::parseIpPort(text, next);
         if (!bind || bind->ip.empty()) {
-            return base::Error{base::phrase(
-                "the bind address is wrong: {0}",
-                bind ? base::phrase("\"{0}\" names no address", text) : bind.error().phrase())};
+            return base::Error{
+                base::phrase("Invalid bind address: {0}",
+                             bind ? base::phrase("\"{0}\" does not contain an IP address", text)
+                                  : bind.error().phrase())};
         }
         config.listen.push_back(*bind);
         next = {{}, config.listen.front().port};
@@ -149,12 +151,12 @@ base::Status checkAddresses(SessionConfig& config) {
     const auto advertise = base::parseIpPort(settings.advertise, {});
     if (!advertise) {
         return base::Error{
-            base::phrase("the advertise address is wrong: {0}", advertise.error().phrase())};
+            base::phrase("Invalid advertise address: {0}", advertise.error().phrase())};
     }
     if (advertise->ip.empty() || advertise->ip.isUnspecified()) {
-        return base::Error{
-            base::phrase("the advertise address must be one that peers can dial, {0} is not",
-                         settings.advertise)};
+        return base::Error{base::phrase(
+            "Invalid advertise address {0}: expected an IP address that peers can connect to",
+            settings.advertise)};
     }
     config.advertise = *advertise;
     return {};
@@ -174,13 +176,12 @@ base::Result<wire::Security> makeSecurity(const std::vector<base::Bytes>& keys,
                                           const std::string& label) {
     for (const base::Bytes& key : keys) {
         if (!base::isKeyLength(key.size())) {
-            return base::Error{
-                base::phrase("a gossip key has 16, 24 or 32 bytes, this one has {0}", key.size())};
+            return base::Error{base::phrase(
+                "Invalid gossip key: expected 16, 24 or 32 bytes, got {0}", key.size())};
         }
     }
     if (label.size() > wire::kMaxLabel) {
-        return base::Error{
-            base::phrase("a label has at most 255 bytes, this one has {0}", label.size())};
+        return base::Error{base::phrase("Label too long: {0} bytes (maximum 255)", label.size())};
     }
     auto ring = wire::Keyring::create(keys, keys.empty() ? base::BytesView() : keys.front());
     if (!ring) {
@@ -210,8 +211,8 @@ std::optional<base::Phrase> checkServerTags(const LiveSettings& settings, const 
         return std::nullopt;
     }
     return base::phrase(
-        "the tag role={0} makes the others take us for one of their servers: they may count us as "
-        "a voter and send us their clients. --allow-server-tags is for whoever means that",
+        "The tag role={0} makes agents treat the local node as a server. They may count it as a "
+        "voter and direct clients to it. Use --allow-server-tags to allow this.",
         role->second);
 }
 

@@ -34,18 +34,20 @@ void CommandHandler::perform(CommandId id, const SendPing& command) {
 
 void CommandHandler::perform(CommandId id, const Leave& command) {
     if (m_core.hasLeft) {
-        return m_core.emitResult(id, true, base::phrase("we have already left"));
+        return m_core.emitResult(id, true, base::phrase("The local node has already left"));
     }
     m_core.hasLeft = true;
     if (command.silent) {
         return m_core.emitResult(
-            id, true, base::phrase("no leave was sent: the cluster does not list this node"));
+            id, true,
+            base::phrase("No leave message sent: the cluster does not list the local node"));
     }
     if (const auto& holder = m_components.updater.nameHolder()) {
         // Send nothing, because peers would apply the leave to the other node with this name.
         return m_core.emitResult(
             id, true,
-            base::phrase("left without a word: our name belongs to {0}", holder->toString()));
+            base::phrase("No leave message sent: the local node's name belongs to the node at {0}",
+                         holder->toString()));
     }
     const bool hasPeers = m_core.hasLivePeers() || !command.priorityPeers.empty();
     const BroadcastTickets::Ticket ticket =
@@ -56,14 +58,14 @@ void CommandHandler::perform(CommandId id, const Leave& command) {
                                     ticket);
     m_components.pushPulls.syncNow(command.pushPulls, command.priorityPeers);
     if (!hasPeers) {
-        m_core.emitResult(id, true, base::phrase("left; there was nobody else to tell"));
+        m_core.emitResult(id, true, base::phrase("Left the cluster (no peers to notify)"));
     }
 }
 
 void CommandHandler::perform(CommandId id, const UpdateNode& command) {
     if (m_core.hasLeft) {
         return m_core.emitResult(
-            id, false, base::phrase("we have left; nothing about us is announced any more"));
+            id, false, base::phrase("Cannot update the local node: it has left the cluster"));
     }
     const bool hasPeers = m_core.hasLivePeers();
     const base::Bytes meta = m_core.loadLocalMeta();
@@ -78,7 +80,7 @@ void CommandHandler::perform(CommandId id, const UpdateNode& command) {
         m_core.options.advertise, ticket);
     m_components.pushPulls.syncNow(command.pushPulls);
     if (!hasPeers) {
-        m_core.emitResult(id, true, base::phrase("updated; there is nobody else to tell"));
+        m_core.emitResult(id, true, base::phrase("Updated (no peers to notify)"));
     }
 }
 
@@ -107,34 +109,31 @@ void CommandHandler::sendUserDatagram(CommandId id, const base::Endpoint& to,
     if (bytes.size() + overhead > kMaxUdpPayload) {
         return m_core.emitResult(
             id, false,
-            base::phrase("{0} bytes do not fit a datagram, which takes {1}; send it "
-                         "by stream",
-                         bytes.size(), kMaxUdpPayload - overhead));
+            base::phrase(
+                "Message too large for UDP: {0} bytes (maximum {1}). Send it over TCP instead.",
+                bytes.size(), kMaxUdpPayload - overhead));
     }
     if (!isSendable(to)) {
-        return m_core.emitResult(
-            id, false, base::phrase("{0} announces an address that cannot be used", recipient));
+        return m_core.emitResult(id, false,
+                                 base::phrase("{0} advertises an invalid address", recipient));
     }
     const base::Bytes message = encodeUserMessage(bytes);
     const base::BytesView messages[] = {message};
     m_components.gossip.send(to, messages, crc);
     const base::Phrase sent =
-        base::phrase("sent to {0}, {1} bytes as a datagram; nobody confirms its arrival", recipient,
-                     bytes.size());
+        base::phrase("Sent to {0} (UDP, {1} B, unacknowledged)", recipient, bytes.size());
     const bool large = bytes.size() + overhead > m_core.options.udpBufferSize;
-    m_core.emitResult(
-        id, true,
-        large ? base::phrase("{0}; it is larger than the {1} bytes that networks carry in "
-                             "one piece",
-                             sent, m_core.options.udpBufferSize)
-              : sent);
+    m_core.emitResult(id, true,
+                      large
+                          ? base::phrase("{0}. The packet exceeds {1} bytes and may be fragmented.",
+                                         sent, m_core.options.udpBufferSize)
+                          : sent);
 }
 
 void CommandHandler::perform(CommandId id, const SendBestEffort& command) {
     const Slot row = m_core.table.find(command.node);
     if (row == MemberTable::kNone) {
-        return m_core.emitResult(id, false,
-                                 base::phrase("there is no node named {0}", command.node));
+        return m_core.emitResult(id, false, base::phrase("Unknown node: {0}", command.node));
     }
     const Identity& identity = m_core.table.identity(row);
     sendUserDatagram(id, sendAddress(identity), command.node, command.bytes,
@@ -145,9 +144,7 @@ void CommandHandler::perform(CommandId id, const SendToAddress& command) {
     const base::Endpoint to{command.to.ip.unmapped(), command.to.port};
     if (m_core.options.requireNodeNames && command.node.empty()) {
         return m_core.emitResult(
-            id, false,
-            base::phrase("not sent to {0}: names are required, and the message gives none",
-                         to.toString()));
+            id, false, base::phrase("Cannot send to {0}: a node name is required", to.toString()));
     }
     sendUserDatagram(id, to, to.toString(), command.bytes, /*crc=*/false);
 }
@@ -158,17 +155,13 @@ void CommandHandler::perform(CommandId id, const SendReliable& command) {
         return;
     }
     if (command.bytes.size() > maxReliableSize()) {
-        return m_core.emitResult(
-            id, false,
-            base::phrase("{0} bytes are more than the {1} that a peer takes in one "
-                         "message",
-                         command.bytes.size(), maxReliableSize()));
+        return m_core.emitResult(id, false,
+                                 base::phrase("Message too large: {0} bytes (maximum {1})",
+                                              command.bytes.size(), maxReliableSize()));
     }
     if (m_core.options.requireNodeNames && command.node.empty()) {
         return m_core.emitResult(
-            id, false,
-            base::phrase("not sent to {0}: names are required, and the message gives none",
-                         to->toString()));
+            id, false, base::phrase("Cannot send to {0}: a node name is required", to->toString()));
     }
     m_components.exchanges.sendMessage(*to, command.node, id, command.bytes);
 }
@@ -181,11 +174,10 @@ std::size_t CommandHandler::maxBroadcastSize() const {
 
 void CommandHandler::perform(CommandId id, const Broadcast& command) {
     if (command.bytes.size() > maxBroadcastSize()) {
-        return m_core.emitResult(
-            id, false,
-            base::phrase("{0} bytes do not fit a gossip packet, which takes {1}; send "
-                         "it by stream instead",
-                         command.bytes.size(), maxBroadcastSize()));
+        return m_core.emitResult(id, false,
+                                 base::phrase("Message too large for a broadcast: {0} bytes "
+                                              "(maximum {1}). Send it over TCP instead.",
+                                              command.bytes.size(), maxBroadcastSize()));
     }
     base::Bytes message = encodeUserMessage(command.bytes);
     // Relayed broadcasts have no command ID and are not tracked.
@@ -194,11 +186,10 @@ void CommandHandler::perform(CommandId id, const Broadcast& command) {
                 : m_components.tickets.issue(BroadcastTickets::Purpose::Broadcast, id,
                                              base::Duration{}, command.relayedBy);
     m_components.gossip.broadcast(BroadcastQueue::kNoSubject, std::move(message), ticket);
-    m_core.emit(CommandResult{id, /*final=*/false, /*ok=*/true,
-                              m_core.hasLivePeers()
-                                  ? base::phrase("queued")
-                                  : base::phrase("queued; there is nobody else to tell yet"),
-                              std::nullopt});
+    m_core.emit(CommandResult{
+        id, /*final=*/false, /*ok=*/true,
+        m_core.hasLivePeers() ? base::phrase("Queued") : base::phrase("Queued (no peers yet)"),
+        std::nullopt});
 }
 
 base::Status CommandHandler::checkKeyChange(bool adding) const {
@@ -211,8 +202,8 @@ base::Status CommandHandler::checkKeyChange(bool adding) const {
         return {};
     }
     return base::Error{
-        adding ? base::phrase("the cluster is not encrypted, and a first key would cut us off; "
-                              "switch verification off in both directions before")
+        adding ? base::phrase("the cluster is not encrypted, so a key would isolate the local node "
+                              "(disable incoming and outgoing verification first)")
                : base::phrase("the cluster is not encrypted")};
 }
 
@@ -220,8 +211,8 @@ void CommandHandler::perform(CommandId id, const KeyAdd& command) {
     auto status = checkKeyChange(/*adding=*/true);
     status = status ? m_core.security.keyring.add(command.key) : status;
     m_core.emitResult(id, static_cast<bool>(status),
-                      status ? base::phrase("the key can now be used")
-                             : base::phrase("the key was not added: {0}", status.error().phrase()));
+                      status ? base::phrase("Key added")
+                             : base::phrase("Cannot add the key: {0}", status.error().phrase()));
 }
 
 void CommandHandler::perform(CommandId id, const KeyUse& command) {
@@ -229,32 +220,32 @@ void CommandHandler::perform(CommandId id, const KeyUse& command) {
     status = status ? m_core.security.keyring.use(command.key) : status;
     m_core.emitResult(
         id, static_cast<bool>(status),
-        status ? base::phrase("the key is now the primary")
-               : base::phrase("the key was not made primary: {0}", status.error().phrase()));
+        status ? base::phrase("Primary key changed")
+               : base::phrase("Cannot change the primary key: {0}", status.error().phrase()));
 }
 
 void CommandHandler::perform(CommandId id, const KeyRemove& command) {
     auto status = checkKeyChange(/*adding=*/false);
     status = status ? m_core.security.keyring.remove(command.key) : status;
     m_core.emitResult(id, static_cast<bool>(status),
-                      status
-                          ? base::phrase("the key is gone")
-                          : base::phrase("the key was not removed: {0}", status.error().phrase()));
+                      status ? base::phrase("Key removed")
+                             : base::phrase("Cannot remove the key: {0}", status.error().phrase()));
 }
 
 void CommandHandler::perform(CommandId id, const SetVerify& command) {
     m_core.security.verifyIncoming = command.incoming.value_or(m_core.security.verifyIncoming);
     m_core.security.verifyOutgoing = command.outgoing.value_or(m_core.security.verifyOutgoing);
     const base::Phrase incomingText = m_core.security.verifyIncoming
-                                          ? base::phrase("plaintext is refused")
-                                          : base::phrase("plaintext is accepted");
+                                          ? base::phrase("Incoming plaintext: rejected")
+                                          : base::phrase("Incoming plaintext: accepted");
     const base::Phrase sent = m_core.security.verifyOutgoing
-                                  ? base::phrase("what we send is encrypted")
-                                  : base::phrase("what we send is not encrypted");
-    m_core.emitResult(id, true,
-                      m_core.security.encryptionEnabled()
-                          ? base::phrase("{0}, {1}", incomingText, sent)
-                          : base::phrase("{0}, {1}, once there is a key", incomingText, sent));
+                                  ? base::phrase("outgoing traffic: encrypted")
+                                  : base::phrase("outgoing traffic: not encrypted");
+    m_core.emitResult(
+        id, true,
+        m_core.security.encryptionEnabled()
+            ? base::phrase("{0}, {1}", incomingText, sent)
+            : base::phrase("{0}, {1} (takes effect when a key is installed)", incomingText, sent));
 }
 
 }  // namespace swimscope::swim

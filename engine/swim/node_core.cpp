@@ -31,8 +31,8 @@ base::Bytes NodeCore::loadLocalMeta() {
     base::Bytes meta = delegate.nodeMeta(wire::kMaxMeta);
     if (meta.size() > wire::kMaxMeta) {
         reject(options.advertise,
-               base::phrase("our metadata of {0} bytes was cut to the {1} that a node may announce",
-                            meta.size(), wire::kMaxMeta));
+               base::phrase("local node metadata truncated from {0} to {1} bytes", meta.size(),
+                            wire::kMaxMeta));
         meta.resize(wire::kMaxMeta);
     }
     return meta;
@@ -69,13 +69,13 @@ std::optional<base::Endpoint> NodeCore::resolveTarget(
     CommandId id, std::string_view node, const std::optional<base::Endpoint>& requested) {
     const Slot row = table.find(node);
     if (row == MemberTable::kNone && !requested) {
-        emitResult(id, false, base::phrase("there is no node named {0}", node));
+        emitResult(id, false, base::phrase("Unknown node: {0}", node));
         return std::nullopt;
     }
     const base::Endpoint to = requested ? base::Endpoint{requested->ip.unmapped(), requested->port}
                                         : sendAddress(table.identity(row));
     if (!isSendable(to)) {
-        emitResult(id, false, base::phrase("{0} announces an address that cannot be used", node));
+        emitResult(id, false, base::phrase("{0} advertises an invalid address", node));
         return std::nullopt;
     }
     return to;

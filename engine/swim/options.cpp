@@ -47,10 +47,11 @@ base::Status checkVersions(const Versions& versions) {
     if (versions.pCur < 1 || versions.pCur > 5 || versions.pMin < 1 ||
         versions.pMin > versions.pCur || versions.pMax < versions.pCur) {
         return base::Error{
-            base::phrase("the protocol version must be 1 to 5 and inside the announced range")};
+            base::phrase("the protocol version must be 1 to 5 and within the advertised range")};
     }
     if (versions.dMin > versions.dCur || versions.dMax < versions.dCur) {
-        return base::Error{base::phrase("the delegate version must be inside the announced range")};
+        return base::Error{
+            base::phrase("the delegate version must be within the advertised range")};
     }
     return {};
 }
@@ -58,15 +59,15 @@ base::Status checkVersions(const Versions& versions) {
 base::Status checkIntervals(const Options& options) {
     const base::Duration zero{};
     if (options.tcpTimeout <= zero) {
-        return base::Error{base::phrase("the TCP timeout must be longer than nothing")};
+        return base::Error{base::phrase("the TCP timeout must be greater than 0")};
     }
     if (options.probeTimeout <= zero) {
-        return base::Error{base::phrase("the probe timeout must be longer than nothing")};
+        return base::Error{base::phrase("the probe timeout must be greater than 0")};
     }
     if (options.probeInterval < zero || options.gossipInterval < zero ||
         options.pushPullInterval < zero || options.gossipToTheDeadTime < zero ||
         options.deadNodeReclaimTime < zero) {
-        return base::Error{base::phrase("an interval must not be negative; 0 switches it off")};
+        return base::Error{base::phrase("intervals must not be negative (0 disables an interval)")};
     }
     return {};
 }
@@ -83,8 +84,8 @@ base::Status checkCounts(const Options& options) {
         return base::Error{base::phrase("the awareness multiplier must be 1 to 1000")};
     }
     if (options.indirectChecks > kMaxFanOut || options.gossipNodes > kMaxFanOut) {
-        return base::Error{
-            base::phrase("indirect checks and gossip nodes must be at most {0}", kMaxFanOut)};
+        return base::Error{base::phrase(
+            "the number of indirect checks and of gossip nodes must not exceed {0}", kMaxFanOut)};
     }
     if (options.udpBufferSize < 256 || options.udpBufferSize > kMaxUdpPayload) {
         return base::Error{base::phrase("the UDP buffer size must be 256 to 65507 bytes")};
@@ -111,25 +112,24 @@ Options Options::preset(Timing timing) {
 
 base::Status Options::validate() const {
     if (name.empty()) {
-        return base::Error{base::phrase("the node needs a name")};
+        return base::Error{base::phrase("the node name must not be empty")};
     }
     if (name.size() > 255) {
-        return base::Error{base::phrase("the node name must be at most 255 bytes long")};
+        return base::Error{base::phrase("the node name must not exceed 255 bytes")};
     }
     if (!advertise.ip.isV4() && !advertise.ip.isV6()) {
-        return base::Error{base::phrase("the advertised address must be an IPv4 or IPv6 address")};
+        return base::Error{base::phrase("the advertise address must be an IPv4 or IPv6 address")};
     }
     if (advertise.ip.isUnspecified() || isMulticastOrBroadcast(advertise.ip)) {
-        return base::Error{
-            base::phrase("the advertised address must be one that others can reach")};
+        return base::Error{base::phrase(
+            "the advertise address must not be a wildcard, multicast or broadcast address")};
     }
     if (advertise.port == 0) {
-        return base::Error{base::phrase("the advertised port must not be 0")};
+        return base::Error{base::phrase("the advertise port must not be 0")};
     }
     if (!allowed.allows(advertise.ip)) {
-        return base::Error{
-            base::phrase("the advertised address {0} is not in the list of allowed addresses",
-                         advertise.ip.toString())};
+        return base::Error{base::phrase("the advertise address {0} is not in the allowlist",
+                                        advertise.ip.toString())};
     }
     if (auto status = checkVersions(versions); !status) {
         return status;

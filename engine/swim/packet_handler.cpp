@@ -53,7 +53,7 @@ void PacketHandler::dispatch(wire::MessageType type, base::BytesView body) {
         case wire::MessageType::HasLabel:
             break;
     }
-    fault(wire::PacketFault::UnknownType, base::phrase("not a message for a packet"), body);
+    fault(wire::PacketFault::UnknownType, base::phrase("message type not valid over UDP"), body);
 }
 
 void PacketHandler::fault(wire::PacketFault fault, const base::LocalizedText& reason,
@@ -63,7 +63,7 @@ void PacketHandler::fault(wire::PacketFault fault, const base::LocalizedText& re
         ++m_core.counters.packetFaults[index];
     }
     m_core.reject(m_core.source,
-                  base::phrase("packet dropped, {0}: {1}",
+                  base::phrase("packet dropped ({0}): {1}",
                                std::string_view(wire::packetFaultName(fault)), reason));
 }
 
@@ -77,7 +77,7 @@ void PacketHandler::reportUndecodable(wire::MessageType type, const base::Locali
 bool PacketHandler::checkSourceName(std::string_view sourceName) {
     if (m_core.options.requireNodeNames && sourceName.empty()) {
         m_core.reject(m_core.source,
-                      base::phrase("ping not answered: it names no node, and names are required"));
+                      base::phrase("ping ignored: the required source node name is missing"));
         return false;
     }
     return true;
@@ -118,7 +118,8 @@ void PacketHandler::onIndirectPing(base::BytesView body) {
     const base::Endpoint target{ip ? ip->unmapped() : base::IpAddress{},
                                 m_core.effectivePort(request->port)};
     if (!isSendable(target)) {
-        return m_core.reject(m_core.source, base::phrase("indirect ping for an unusable address"));
+        return m_core.reject(m_core.source,
+                             base::phrase("indirect ping dropped: invalid target address"));
     }
     if (!checkSourceName(request->sourceNode)) {
         return;
@@ -212,20 +213,22 @@ void PacketHandler::processAlive(const wire::Alive& alive, Slot row) {
     }
     const auto ip = base::IpAddress::fromBytes(alive.addr);
     if (!ip) {
-        return m_core.reject(m_core.source,
-                             base::phrase("alive about '{0}' with an address of {1} bytes",
-                                          alive.node, alive.addr.size()));
+        return m_core.reject(
+            m_core.source,
+            base::phrase("alive message for \"{0}\" has an invalid address length ({1} bytes)",
+                         alive.node, alive.addr.size()));
     }
     if (!m_core.options.allowed.allows(m_core.source.ip)) {
         return m_core.reject(
             m_core.source,
-            base::phrase("alive about '{0}' dropped: its sender has no allowed address",
+            base::phrase("alive message for \"{0}\" dropped: the sender is not in the allowlist",
                          alive.node));
     }
     if (!m_core.options.allowed.allows(*ip)) {
         return m_core.reject(
-            m_core.source, base::phrase("alive about '{0}' dropped: {1} is not an allowed address",
-                                        alive.node, ip->toString()));
+            m_core.source,
+            base::phrase("alive message for \"{0}\" dropped: {1} is not in the allowlist",
+                         alive.node, ip->toString()));
     }
     m_updater.handleAlive(row,
                           AliveUpdate{alive.incarnation, alive.node, *ip,

@@ -55,14 +55,14 @@ Cipher::~Cipher() = default;
 base::Result<std::unique_ptr<Cipher>> Cipher::create(base::BytesView key) {
     const EVP_CIPHER* algorithm = algorithmFor(key.size());
     if (algorithm == nullptr) {
-        return base::Error{base::phrase("a key must have 16, 24 or 32 bytes")};
+        return base::Error{base::phrase("key size must be 16, 24 or 32 bytes")};
     }
     std::unique_ptr<Cipher> cipher(new Cipher);
     Impl& impl = *cipher->m_impl;
     if (!impl.sealing || !impl.opening ||
         EVP_EncryptInit_ex(impl.sealing.get(), algorithm, nullptr, key.data(), nullptr) != 1 ||
         EVP_DecryptInit_ex(impl.opening.get(), algorithm, nullptr, key.data(), nullptr) != 1) {
-        return base::Error{base::phrase("the cryptographic library refused the key")};
+        return base::Error{base::phrase("OpenSSL rejected the key")};
     }
     return cipher;
 }
@@ -139,7 +139,7 @@ base::Result<std::size_t> openWithRing(const Keyring& ring, base::BytesView bloc
         return base::Error{base::phrase("the encrypted block is empty")};
     }
     if (block[0] > 1) {
-        return base::Error{base::phrase("unknown version of the encrypted block")};
+        return base::Error{base::phrase("unsupported encryption version")};
     }
     if (block.size() < sealedLength(block[0], 0)) {
         return base::Error{base::phrase("the encrypted block is too short")};
@@ -150,7 +150,7 @@ base::Result<std::size_t> openWithRing(const Keyring& ring, base::BytesView bloc
             return key;
         }
     }
-    return base::Error{base::phrase("no installed key opens the message")};
+    return base::Error{base::phrase("no installed key can decrypt the message")};
 }
 
 base::Result<base::Bytes> openWithRing(const Keyring& ring, base::BytesView block,

@@ -10,11 +10,11 @@ namespace swimscope::wire {
 base::Result<std::size_t> splitCompound(base::BytesView body, std::vector<base::BytesView>& parts) {
     parts.clear();
     if (body.empty()) {
-        return base::Error{base::phrase("a compound without its count")};
+        return base::Error{base::phrase("compound message has no part count")};
     }
     const std::size_t count = body[0];
     if (body.size() < 1 + 2 * count) {
-        return base::Error{base::phrase("a compound whose length table is cut off")};
+        return base::Error{base::phrase("compound message has a truncated length table")};
     }
     const base::BytesView lengths = body.subspan(1, 2 * count);
     base::BytesView rest = body.subspan(1 + 2 * count);

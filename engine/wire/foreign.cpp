@@ -27,13 +27,13 @@ bool startsWithAny(std::string_view text, std::span<const std::string_view> pref
 std::optional<base::Phrase> detectForeignProtocol(base::BytesView bytes) {
     const std::string_view text = base::asText(bytes);
     if (startsWithAny(text, kHttp)) {
-        return base::phrase("that is HTTP, and not memberlist");
+        return base::phrase("received HTTP instead of memberlist traffic");
     }
     if (startsWithAny(text, kTls)) {
-        return base::phrase("that is TLS, and not memberlist");
+        return base::phrase("received TLS instead of memberlist traffic");
     }
     if (startsWithAny(text, kSsh)) {
-        return base::phrase("that is SSH, and not memberlist");
+        return base::phrase("received SSH instead of memberlist traffic");
     }
     return std::nullopt;
 }

@@ -22,7 +22,7 @@ base::Result<Keyring> Keyring::create(std::span<const base::Bytes> keys, base::B
     Keyring ring;
     if (primary.empty()) {
         if (!keys.empty()) {
-            return base::Error{base::phrase("a key ring with keys needs a primary key")};
+            return base::Error{base::phrase("a non-empty keyring requires a primary key")};
         }
         return ring;
     }
@@ -65,7 +65,7 @@ base::Status Keyring::add(base::BytesView key) {
 base::Status Keyring::use(base::BytesView key) {
     const auto index = static_cast<std::ptrdiff_t>(indexOf(m_keys, key));
     if (index == std::ssize(m_keys)) {
-        return base::Error{base::phrase("the requested key is not in the key ring")};
+        return base::Error{base::phrase("the key is not in the keyring")};
     }
     std::rotate(m_keys.begin(), m_keys.begin() + index, m_keys.begin() + index + 1);
     std::rotate(m_ciphers.begin(), m_ciphers.begin() + index, m_ciphers.begin() + index + 1);

@@ -27,11 +27,12 @@ LabelCheck checkLabel(base::BytesView bytes, const Security& security) {
     }
     if (bytes[0] != kLabelByte) {
         const bool expected = !security.skipInboundLabelCheck && !security.label.empty();
-        return expected ? makeRefusal(base::phrase("the label of this cluster is missing"))
+        return expected ? makeRefusal(base::phrase("missing cluster label"))
                         : LabelCheck{LabelCheck::Verdict::Accepted};
     }
     if (security.skipInboundLabelCheck) {
-        return makeRefusal(base::phrase("a label although a proxy should have removed it"));
+        return makeRefusal(
+            base::phrase("unexpected label header (a proxy should have removed it)"));
     }
     if (bytes.size() < kLabelPrefix) {
         return {};
@@ -44,7 +45,7 @@ LabelCheck checkLabel(base::BytesView bytes, const Security& security) {
         return {};
     }
     if (base::asText(bytes.subspan(kLabelPrefix, length)) != truncatedLabel(security)) {
-        return makeRefusal(base::phrase("the label is of another cluster"));
+        return makeRefusal(base::phrase("cluster label mismatch"));
     }
     return {LabelCheck::Verdict::Accepted, kLabelPrefix + length};
 }

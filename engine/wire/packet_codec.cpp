@@ -94,7 +94,7 @@ const char* packetFaultName(PacketFault fault) {
         case PacketFault::BadCompress:
             return "bad compression";
         case PacketFault::TooDeep:
-            return "wrapped too deep";
+            return "nested too deeply";
         case PacketFault::UnknownType:
             return "unknown type";
         case PacketFault::Undecodable:
@@ -107,7 +107,7 @@ void PacketDecoder::decode(base::BytesView datagram, const Security& security, P
     m_inflatedTotal = 0;
     m_partsTotal = 0;
     if (datagram.empty()) {
-        sink.fault(PacketFault::Empty, base::phrase("the datagram is empty"), datagram);
+        sink.fault(PacketFault::Empty, base::phrase("empty packet"), datagram);
         return;
     }
     if (const auto other = detectForeignProtocol(datagram)) {
@@ -119,7 +119,7 @@ void PacketDecoder::decode(base::BytesView datagram, const Security& security, P
         const bool truncated = label.verdict == LabelCheck::Verdict::NeedMore;
         sink.fault(
             PacketFault::BadLabel,
-            truncated ? base::LocalizedText(base::phrase("the label is cut off")) : label.reason,
+            truncated ? base::LocalizedText(base::phrase("truncated label header")) : label.reason,
             datagram);
         return;
     }
@@ -129,7 +129,7 @@ void PacketDecoder::decode(base::BytesView datagram, const Security& security, P
     }
     if (isType(rest, MessageType::HasCrc) && rest.size() >= kCrcHeader) {
         if (readBigEndian32(rest.subspan(1)) != crc32(rest.subspan(kCrcHeader))) {
-            sink.fault(PacketFault::BadCrc, base::phrase("the checksum does not match"), rest);
+            sink.fault(PacketFault::BadCrc, base::phrase("checksum mismatch"), rest);
             return;
         }
         rest = rest.subspan(kCrcHeader);
@@ -155,7 +155,7 @@ bool PacketDecoder::decrypt(base::BytesView& rest, const Security& security, Pac
 
 void PacketDecoder::unwrap(base::BytesView message, std::size_t depth, PacketSink& sink) {
     if (message.empty()) {
-        sink.fault(PacketFault::Empty, base::phrase("a message without a type byte"), message);
+        sink.fault(PacketFault::Empty, base::phrase("missing message type byte"), message);
         return;
     }
     const auto type = static_cast<MessageType>(message[0]);
@@ -173,7 +173,9 @@ void PacketDecoder::unwrap(base::BytesView message, std::size_t depth, PacketSin
         case MessageType::Compound:
         case MessageType::Compress:
             if (depth == kMaxUnwrapDepth) {
-                sink.fault(PacketFault::TooDeep, base::phrase("wrapped too often"), message);
+                sink.fault(PacketFault::TooDeep,
+                           base::phrase("too many nested compound or compressed messages"),
+                           message);
             } else if (type == MessageType::Compound) {
                 unwrapCompound(message, depth, sink);
             } else {
@@ -182,7 +184,7 @@ void PacketDecoder::unwrap(base::BytesView message, std::size_t depth, PacketSin
             return;
         default:
             sink.fault(PacketFault::UnknownType,
-                       base::phrase("type {0} ({1}) does not belong in a packet here", message[0],
+                       base::phrase("unexpected message type {0} ({1}) in a UDP packet", message[0],
                                     std::string_view(messageTypeName(message[0]))),
                        message);
     }
@@ -197,7 +199,7 @@ void PacketDecoder::unwrapCompound(base::BytesView message, std::size_t depth, P
     }
     if (parts.size() > kMaxPacketMessages - m_partsTotal) {
         sink.fault(PacketFault::BadCompound,
-                   base::phrase("more than {0} messages in one datagram", kMaxPacketMessages),
+                   base::phrase("more than {0} messages in one packet", kMaxPacketMessages),
                    message);
         return;
     }
@@ -212,7 +214,8 @@ void PacketDecoder::unwrapCompound(base::BytesView message, std::size_t depth, P
     sink.prefetchMessages({});
     if (*truncatedParts > 0) {
         sink.fault(PacketFault::BadCompound,
-                   base::phrase("{0} parts of a compound are cut off", *truncatedParts), message);
+                   base::phrase("compound message truncated (missing parts: {0})", *truncatedParts),
+                   message);
     }
 }
 
@@ -241,12 +244,11 @@ void PacketDecoder::unwrapCompress(base::BytesView message, std::size_t depth, P
             unwrap(inflated, depth + 1, sink);
             return;
         case LzwResult::Corrupt:
-            sink.fault(PacketFault::BadCompress, base::phrase("the compressed bytes are damaged"),
-                       message);
+            sink.fault(PacketFault::BadCompress, base::phrase("corrupt compressed data"), message);
             return;
         case LzwResult::TooLarge:
             sink.fault(PacketFault::BadCompress,
-                       base::phrase("the packet inflates beyond the limit"), message);
+                       base::phrase("decompressed packet exceeds the size limit"), message);
             return;
     }
 }

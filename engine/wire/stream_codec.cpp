@@ -52,7 +52,7 @@ StreamDecoder::Progress StreamDecoder::feed(base::BytesView bytes) {
         return m_progress;
     }
     if (bytes.size() > kMaxStream - m_input.size()) {
-        return fail(Fault::TooLarge, phrase("the stream is longer than any legal one"));
+        return fail(Fault::TooLarge, phrase("TCP message exceeds the size limit"));
     }
     m_input.insert(m_input.end(), bytes.begin(), bytes.end());
     return advance();
@@ -62,8 +62,9 @@ StreamDecoder::Progress StreamDecoder::endOfInput() {
     if (m_progress != Progress::NeedMore) {
         return m_progress;
     }
-    return fail(Fault::Truncated, m_input.empty() ? phrase("closed before the first byte")
-                                                  : phrase("closed in the middle of a message"));
+    return fail(Fault::Truncated,
+                m_input.empty() ? phrase("connection closed before any data was received")
+                                : phrase("connection closed before the message was complete"));
 }
 
 bool StreamDecoder::needsErrResponse() const {
@@ -172,8 +173,9 @@ StreamDecoder::Progress StreamDecoder::fail(StreamFault fault, base::LocalizedTe
 /// Waits for more input, or fails if the current layer was decrypted or decompressed and cannot
 /// grow.
 StreamDecoder::Progress StreamDecoder::needMore() {
-    return m_complete ? fail(Fault::Truncated, phrase("the message is shorter than it says"))
-                      : Progress::NeedMore;
+    return m_complete
+               ? fail(Fault::Truncated, phrase("message is shorter than its declared length"))
+               : Progress::NeedMore;
 }
 
 base::BytesView StreamDecoder::rest() const {
@@ -212,14 +214,14 @@ StreamDecoder::Progress StreamDecoder::readFirstType() {
     }
     if (bytes[0] != kEncryptByte) {
         if (m_security.encryptionEnabled() && m_security.verifyIncoming) {
-            return fail(Fault::NotEncrypted, phrase("the stream is not encrypted, as we require"));
+            return fail(Fault::NotEncrypted, phrase("message not encrypted (encryption required)"));
         }
         m_step = Step::BodyType;
         return Progress::NeedMore;
     }
     if (!m_security.encryptionEnabled()) {
         return fail(Fault::EncryptedWithoutKey,
-                    phrase("the stream is encrypted and we have no key"));
+                    phrase("message encrypted, but no key is configured"));
     }
     if (bytes.size() < kEncryptStreamHeader) {
         return Progress::NeedMore;
@@ -228,7 +230,7 @@ StreamDecoder::Progress StreamDecoder::readFirstType() {
         m_blockLength = m_blockLength << 8 | bytes[i];
     }
     if (m_blockLength > kMaxEncryptedStream) {
-        return fail(Fault::TooLarge, phrase("the encrypted block is larger than the limit"));
+        return fail(Fault::TooLarge, phrase("encrypted block exceeds the size limit"));
     }
     m_step = Step::Block;
     return Progress::NeedMore;
@@ -266,7 +268,7 @@ StreamDecoder::Progress StreamDecoder::readBodyType() {
         m_step = Step::Value;
     } else {
         return fail(Fault::UnknownType,
-                    phrase("type {0} ({1}) does not belong in this stream", bytes[0],
+                    phrase("unexpected message type {0} ({1}) on a TCP connection", bytes[0],
                            std::string_view(messageTypeName(bytes[0]))));
     }
     ++m_offset;
@@ -279,7 +281,7 @@ StreamDecoder::Progress StreamDecoder::readCompressed() {
         case MsgpackScanner::State::NeedMore:
             return needMore();
         case MsgpackScanner::State::Invalid:
-            return fail(Fault::BadCompress, phrase("the compress message is malformed"));
+            return fail(Fault::BadCompress, phrase("malformed compressed message"));
         case MsgpackScanner::State::Done:
             break;
     }
@@ -292,12 +294,13 @@ StreamDecoder::Progress StreamDecoder::readCompressed() {
     }
     const LzwResult result = inflateMessage(*compress, m_inflated);
     if (result != LzwResult::Ok) {
-        return fail(Fault::BadCompress, result == LzwResult::Corrupt
-                                            ? phrase("the compressed bytes are damaged")
-                                            : phrase("the stream inflates beyond the limit"));
+        return fail(Fault::BadCompress,
+                    result == LzwResult::Corrupt
+                        ? phrase("corrupt compressed data")
+                        : phrase("decompressed message exceeds the size limit"));
     }
     if (m_inflated.empty()) {
-        return fail(Fault::BadCompress, phrase("the stream inflates to nothing"));
+        return fail(Fault::BadCompress, phrase("decompressed message is empty"));
     }
     m_complete = true;
     m_layer = &m_inflated;
@@ -343,7 +346,7 @@ StreamDecoder::Progress StreamDecoder::afterHeader(base::BytesView value) {
             return fail(Fault::BadMessage, header.error());
         }
         if (isOutOfRange(header->userMsgLen, kMaxUserMessage)) {
-            return fail(Fault::TooLarge, phrase("the user message is larger than the limit"));
+            return fail(Fault::TooLarge, phrase("user message exceeds the size limit"));
         }
         m_tailLength = static_cast<std::size_t>(header->userMsgLen);
         m_step = Step::Tail;
@@ -357,10 +360,10 @@ StreamDecoder::Progress StreamDecoder::afterHeader(base::BytesView value) {
         return fail(Fault::BadMessage, header.error());
     }
     if (isOutOfRange(header->nodes, kMaxPushPullNodes)) {
-        return fail(Fault::TooLarge, phrase("the push/pull announces more nodes than the limit"));
+        return fail(Fault::TooLarge, phrase("push/pull node count exceeds the limit"));
     }
     if (isOutOfRange(header->userStateLen, kMaxUserState)) {
-        return fail(Fault::TooLarge, phrase("the user state is larger than the limit"));
+        return fail(Fault::TooLarge, phrase("user state exceeds the size limit"));
     }
     m_valuesLeft = static_cast<std::size_t>(header->nodes);
     m_tailLength = static_cast<std::size_t>(header->userStateLen);
@@ -415,11 +418,12 @@ StreamDecoder::Progress StreamDecoder::finishPushPull(base::BytesView body) {
         return fail(Fault::BadMessage, nodes.error());
     }
     if (nodes->size() < count) {
-        return fail(Fault::Truncated, phrase("the push/pull has fewer nodes than it says"));
+        return fail(Fault::Truncated,
+                    phrase("push/pull contains fewer nodes than its header declares"));
     }
     out.nodes = *std::move(nodes);
     if (body.size() < m_tailLength) {
-        return fail(Fault::Truncated, phrase("the user state is shorter than it says"));
+        return fail(Fault::Truncated, phrase("user state is shorter than its declared length"));
     }
     out.userState = body.first(m_tailLength);
     m_message = std::move(out);

@@ -90,8 +90,8 @@ void explainNoDisplay(QtMsgType type, const QMessageLogContext&, const QString& 
         return;
     }
     std::fputs(
-        "swimscope: no display can be opened for the window. On a terminal the same is told by "
-        "swimscope-node, as in: swimscope-node sweep HOST:PORT\n",
+        "swimscope: Cannot open a display. To inspect a cluster from a terminal, run: "
+        "swimscope-node status HOST:PORT\n",
         stderr);
     std::_Exit(EXIT_FAILURE);
 }
@@ -143,10 +143,9 @@ int run(const StartOptions& options) {
     KeyStore keyStore(makeKeyring());
     const QString profileId = findProfileId(profiles, options.profile);
     if (!options.profile.isEmpty() && profileId.isEmpty()) {
-        std::fprintf(
-            stderr, "swimscope: %s\n",
-            qPrintable(QCoreApplication::translate("CommandLine", "there is no profile called %1")
-                           .arg(options.profile)));
+        std::fprintf(stderr, "swimscope: %s\n",
+                     qPrintable(QCoreApplication::translate("CommandLine", "Profile “%1” not found")
+                                    .arg(options.profile)));
         return kExitBadOptions;
     }
     MainWindow window(

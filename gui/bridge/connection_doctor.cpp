@@ -56,7 +56,7 @@ QString ConnectionDoctor::check(const ConnectionSettings& settings) {
         liveSettings.seeds.resize(kMaxCheckedSeeds);
     }
     if (liveSettings.seeds.empty()) {
-        return tr("There is no address to test");
+        return tr("Enter at least one seed address to test");
     }
     const std::vector<std::string> seeds = liveSettings.seeds;
     auto session = session::startLive(std::move(liveSettings), [] {});

@@ -255,7 +255,7 @@ void SessionBridge::submitLine(const QString& line) {
         // The parse error quotes the input, which may contain a key.
         m_console.add(ConsoleModel::Failure,
                       ConsoleModel::containsSecret(line)
-                          ? tr("Not understood; help shows how keys are changed")
+                          ? tr("Invalid command. Run “help” for the syntax of the keys command.")
                           : engineText(parsed.error().phrase()));
     } else if (std::holds_alternative<session::HelpRequest>(*parsed)) {
         m_console.add(ConsoleModel::Output, TextFormat::text(session::helpText()));
@@ -283,7 +283,7 @@ ConsoleCompletion SessionBridge::complete(const QString& line) const {
 
 void SessionBridge::runConsoleCommand(session::SessionCommand command) {
     if (!isRunning()) {
-        m_console.add(ConsoleModel::Failure, tr("There is no session; connect first"));
+        m_console.add(ConsoleModel::Failure, tr("Not connected. Connect to a cluster first."));
         return;
     }
     unescapeNodeName(command);

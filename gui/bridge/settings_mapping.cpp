@@ -43,8 +43,9 @@ sim::Link makeLink(const LabRequest& request) {
 }
 
 base::Error unknownTimingError(const QString& word) {
-    return {base::verbatim(
-        Mapping::tr("“%1” is no timing; there are lan, wan and local").arg(word).toStdString())};
+    return {base::verbatim(Mapping::tr("Invalid timing preset “%1”: expected lan, wan or local")
+                               .arg(word)
+                               .toStdString())};
 }
 
 std::string toTrimmedString(const QString& text) {

@@ -46,7 +46,7 @@ LabPage::LabPage(LabModel& model, QWidget* parent) : QWidget(parent), m_model(mo
     m_errorLabel->setWordWrap(true);
     m_errorLabel->setContentsMargins(12, 4, 12, 4);
     m_errorLabel->hide();
-    m_endedLabel = makeLabel(this, QStringLiteral("labOver"), TypeRole::Small, "secondary");
+    m_endedLabel = makeLabel(this, QStringLiteral("labFinished"), TypeRole::Small, "secondary");
     m_endedLabel->setWordWrap(true);
     m_endedLabel->setContentsMargins(12, 4, 12, 4);
     m_endedLabel->hide();
@@ -191,7 +191,8 @@ QWidget* LabPage::makeHeader() {
         connect(m_tabs[view], &QToolButton::clicked, this,
                 [this, view] { setView(static_cast<View>(view)); });
     }
-    m_viewpointLabel = makeLabel(head, QStringLiteral("labSeenBy"), TypeRole::Body, "secondary");
+    m_viewpointLabel =
+        makeLabel(head, QStringLiteral("labViewpointLabel"), TypeRole::Body, "secondary");
     m_viewpoint = makeNodeComboBox(head, QStringLiteral("labViewpoint"));
     m_viewpointLabel->setBuddy(m_viewpoint);
     row->addSpacing(10);
@@ -225,7 +226,7 @@ QWidget& LabPage::currentView() const {
 void LabPage::fillViewpoints() {
     const QSignalBlocker blocker(m_viewpoint);
     m_viewpoint->clear();
-    m_viewpoint->addItem(tr("everybody"), sim::kNoHost);
+    m_viewpoint->addItem(tr("All nodes"), sim::kNoHost);
     for (const sim::LabNode& node : m_model.frame().nodes) {
         m_viewpoint->addItem(m_model.nodeName(node.id), node.id);
     }
@@ -259,13 +260,13 @@ void LabPage::retranslate() {
         m_tabs[view]->setText(titles[static_cast<std::size_t>(view)]);
         m_tabs[view]->setAccessibleName(titles[static_cast<std::size_t>(view)]);
     }
-    m_viewpointLabel->setText(tr("Seen by"));
-    m_endedLabel->setText(tr("The lab has ended; this is the last picture of it."));
+    m_viewpointLabel->setText(tr("View from"));
+    m_endedLabel->setText(tr("The lab has ended. Showing its final state."));
     m_endedLabel->setAccessibleName(m_endedLabel->text());
-    m_viewpoint->setAccessibleName(tr("Whose beliefs are shown"));
-    m_sideButton->setAccessibleName(tr("What is selected, and why"));
-    m_sideButton->setToolTip(tr("What is selected, and why"));
-    m_viewpoint->setItemText(0, tr("everybody"));
+    m_viewpoint->setAccessibleName(tr("Viewpoint node"));
+    m_sideButton->setAccessibleName(tr("Details panel"));
+    m_sideButton->setToolTip(tr("Details panel"));
+    m_viewpoint->setItemText(0, tr("All nodes"));
 }
 
 }  // namespace swimscope::gui

@@ -32,7 +32,7 @@ DiagnosisPanel::DiagnosisPanel(QWidget* parent) : QFrame(parent) {
     auto* header = new QFrame(this);
     header->setObjectName(QStringLiteral("verdictHead"));
     m_glyph = new GlyphLabel(Glyph::Info, 18, header);
-    m_summary = makeLabel(header, QStringLiteral("verdictSentence"), TypeRole::Heading);
+    m_summary = makeLabel(header, QStringLiteral("verdictMessage"), TypeRole::Heading);
     m_advice = makeLabel(header, QStringLiteral("verdictFix"));
     makeSelectable(*m_summary);
     makeSelectable(*m_advice);
@@ -135,7 +135,7 @@ void DiagnosisPanel::setEvidenceVisible(bool visible) {
 }
 
 void DiagnosisPanel::refresh() {
-    m_evidenceName->setText(tr("Seen"));
+    m_evidenceName->setText(tr("Evidence"));
     m_bytesName->setText(tr("Bytes"));
     m_toggle->setText(m_evidenceVisible ? tr("Hide evidence") : tr("Show evidence"));
     m_toggle->setAccessibleName(m_toggle->text());
@@ -143,11 +143,11 @@ void DiagnosisPanel::refresh() {
     m_body->setVisible(m_hasEvidence && m_evidenceVisible);
     m_bytesName->setVisible(!m_bytes->text().isEmpty());
     m_bytes->setVisible(!m_bytes->text().isEmpty());
-    m_evidence->setAccessibleName(tr("What was done and what came back"));
-    m_bytes->setAccessibleName(tr("The bytes that decided"));
+    m_evidence->setAccessibleName(tr("Requests and responses"));
+    m_bytes->setAccessibleName(tr("Raw response bytes"));
     m_summary->setAccessibleName(m_summary->text());
     m_advice->setAccessibleName(m_advice->text());
-    setAccessibleName(m_summary->text().isEmpty() ? tr("Verdict") : m_summary->text());
+    setAccessibleName(m_summary->text().isEmpty() ? tr("Diagnosis") : m_summary->text());
 }
 
 }  // namespace swimscope::gui

@@ -82,7 +82,7 @@ void RowMenu::open(QAbstractScrollArea& view, TablePage& page, SideBar::View pag
     }
     QMenu menu(&view);
     menu.setObjectName(QStringLiteral("rowMenu"));
-    menu.setAccessibleName(tr("Row"));
+    menu.setAccessibleName(tr("Row actions"));
     menu.setToolTipsVisible(true);
     const QStringList members = page.rowContext().members;
     if (members.size() < 2) {
@@ -107,8 +107,8 @@ void RowMenu::open(QAbstractScrollArea& view, TablePage& page, SideBar::View pag
 
 void RowMenu::addNodeActions(QMenu& menu, const QString& member, SideBar::View pageId) {
     const NodeRecord* node = m_nodes.record(member);
-    const QString unknown = member.isEmpty()  ? tr("This row is about no member")
-                            : node == nullptr ? tr("Nodes does not list it")
+    const QString unknown = member.isEmpty()  ? tr("This row does not refer to a node")
+                            : node == nullptr ? tr("This node is not listed on the Nodes page")
                                               : QString();
     const auto add = [&](const char* iconName, const QString& text, Request request,
                          const QString& disabledReason = {}) {
@@ -122,10 +122,11 @@ void RowMenu::addNodeActions(QMenu& menu, const QString& member, SideBar::View p
         add("nodes", tr("Show in &Nodes"), &RowMenu::nodeRequested);
     }
     if (pageId != SideBar::MemberViews) {
-        add("beliefs", tr("Show in &Beliefs"), &RowMenu::memberViewsRequested,
-            m_memberViews.containsNode(member) ? QString() : tr("No table that was read lists it"));
+        add("member-views", tr("Show in Member &views"), &RowMenu::memberViewsRequested,
+            m_memberViews.containsNode(member) ? QString()
+                                               : tr("This node is not in any polled member list"));
     }
-    add("peek", tr("&Peek from here"), &RowMenu::fetchRequested,
+    add("observe", tr("Fetch member &list"), &RowMenu::fetchRequested,
         node ? fetchDisabledReason(*node) : QString());
     const QString address = node ? node->address : QString();
     setDisabledReason(
@@ -135,11 +136,11 @@ void RowMenu::addNodeActions(QMenu& menu, const QString& member, SideBar::View p
     menu.addSeparator();
     add("send", tr("P&ing now"), &RowMenu::pingRequested,
         node ? pingDisabledReason(*node) : QString());
-    add("messages", tr("Send a &message…"), &RowMenu::messageRequested,
+    add("messages", tr("Send &message…"), &RowMenu::messageRequested,
         node ? messageDisabledReason(*node) : QString());
     if (node != nullptr && node->demo) {
-        node->running ? add("kill", tr("&Kill this node"), &RowMenu::killRequested)
-                      : add("restart", tr("&Restart this node"), &RowMenu::restartRequested);
+        node->running ? add("kill", tr("&Kill node"), &RowMenu::killRequested)
+                      : add("restart", tr("&Restart node"), &RowMenu::restartRequested);
     }
 }
 
@@ -171,18 +172,18 @@ void RowMenu::updateAcknowledgeButton(QAbstractButton& button, const DeadNodes& 
 }
 
 QString RowMenu::acknowledgeTip() {
-    return tr("An acknowledged node is still shown as dead, but raises no alert.");
+    return tr("An acknowledged node is still shown as dead but no longer triggers alerts.");
 }
 
 void RowMenu::addRowActions(QMenu& menu, TablePage& page) const {
     if (const std::optional<QString> term = page.rowContext().filterTerm) {
         QAction* filter =
             menu.addAction(icon(QStringLiteral("filter")),
-                           term->isEmpty() ? tr("&Filter by this")
-                                           : tr("&Filter by this: %1").arg(menuText(menu, *term)),
+                           term->isEmpty() ? tr("&Filter by this value")
+                                           : tr("&Filter by %1").arg(menuText(menu, *term)),
                            this, [&page, term = *term] { page.filterBy(term); });
-        setDisabledReason(*filter,
-                          term->isEmpty() ? tr("No filter can say what stands here") : QString());
+        setDisabledReason(
+            *filter, term->isEmpty() ? tr("This value cannot be used as a filter") : QString());
         if (!term->isEmpty()) {
             filter->setToolTip(TextFormat::toolTip(*term));
         }
@@ -193,7 +194,7 @@ void RowMenu::addRowActions(QMenu& menu, TablePage& page) const {
 }
 
 QString RowMenu::noAddressReason() {
-    return tr("Nobody knows its address");
+    return tr("The node's address is unknown");
 }
 
 QString RowMenu::noSessionReason() const {
@@ -208,20 +209,21 @@ QString RowMenu::noSessionReason() const {
 }
 
 QString RowMenu::fetchDisabledReason(const NodeRecord& node) const {
-    return m_status.lab() != LabKind::None ? tr("A lab shows every table without asking")
-           : node.address.isEmpty()        ? noAddressReason()
-                                           : noSessionReason();
+    return m_status.lab() != LabKind::None
+               ? tr("Not needed in a lab, where all member lists are always shown")
+           : node.address.isEmpty() ? noAddressReason()
+                                    : noSessionReason();
 }
 
 QString RowMenu::pingDisabledReason(const NodeRecord& node) const {
     return m_status.lab() == LabKind::Simulation
-               ? tr("A simulated node probes in turn and cannot be asked to.")
+               ? tr("Manual pings are not available in a simulation")
                : messageDisabledReason(node);
 }
 
 QString RowMenu::messageDisabledReason(const NodeRecord& node) const {
-    return node.isPolled  ? tr("This session only reads: it sends nothing by hand")
-           : node.isLocal ? tr("This is our own member")
+    return node.isPolled  ? tr("Join the cluster to ping or send messages")
+           : node.isLocal ? tr("Not available for the local node")
                           : noSessionReason();
 }
 

@@ -33,7 +33,7 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
     auto* textLayout = new QVBoxLayout;
     textLayout->setSpacing(8);
     textLayout->addWidget(setWrappedText(
-        makeLabel(this, QStringLiteral("confirmSentence"), TypeRole::Title), question.message));
+        makeLabel(this, QStringLiteral("confirmMessage"), TypeRole::Title), question.message));
     textLayout->addWidget(setWrappedText(
         makeLabel(this, QStringLiteral("confirmDetail"), TypeRole::Body, "secondary"),
         question.detail));
@@ -42,7 +42,7 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
     m_confirmButton = makeButton(this, QStringLiteral("confirmDo"), "danger");
     m_confirmButton->setText(question.confirmLabel);
     if (!question.requiredInput.isEmpty()) {
-        const QString request = tr("Type %1 to go on").arg(question.requiredInput);
+        const QString request = tr("Type %1 to confirm").arg(question.requiredInput);
         textLayout->addWidget(setWrappedText(
             makeLabel(this, QStringLiteral("confirmTypeLabel"), TypeRole::Body), request));
         m_input = new QLineEdit(this);

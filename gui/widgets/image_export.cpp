@@ -47,12 +47,12 @@ QByteArray renderPng(QWidget& widget) {
 QString exportImage(QWidget& widget, const QString& path) {
     const QString kind = QFileInfo(path).suffix().toLower();
     if (kind != QLatin1String("svg") && kind != QLatin1String("png")) {
-        return ImageExport::tr("A picture's name ends in .png or .svg");
+        return ImageExport::tr("Invalid image file name: expected a .png or .svg extension");
     }
     const QByteArray bytes = kind == QLatin1String("svg") ? renderSvg(widget) : renderPng(widget);
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit()) {
-        return ImageExport::tr("%1 cannot be written: %2").arg(path, file.errorString());
+        return ImageExport::tr("Cannot write %1: %2").arg(path, file.errorString());
     }
     return {};
 }

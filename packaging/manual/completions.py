@@ -12,24 +12,24 @@ def subcommand_name(program):
 def bash_cases(program, indent):
     """Completes the value after an option (a choice, a file or free text), and otherwise
     subcommands and options."""
-    lines = ["case $before in"]
+    lines = ["case $previous in"]
     for option in program.options:
         if option.value:
-            offer = (f'offer "{" ".join(option.choices)}"' if option.choices
-                     else "compopt -o default" if option.is_file else ":")
-            lines.append(f"{' | '.join(option.names)}) {offer} ;;")
+            action = (f'suggest "{" ".join(option.choices)}"' if option.choices
+                      else "compopt -o default" if option.is_file else ":")
+            lines.append(f"{' | '.join(option.names)}) {action} ;;")
     words = [subcommand_name(subcommand) for subcommand in program.subcommands]
     words += [choice for positional in program.positionals for choice in positional.choices]
     words += [name for option in program.options for name in option.names]
-    lines += [f'*) offer "{" ".join(words)}" ;;', "esac"]
+    lines += [f'*) suggest "{" ".join(words)}" ;;', "esac"]
     return "".join(f"{indent}{line}\n" for line in lines)
 
 
 def bash(program):
     function = "_" + program.page.replace("-", "_")
     text = [f"{function}() {{\n"
-            "    local word=${COMP_WORDS[COMP_CWORD]} before=${COMP_WORDS[COMP_CWORD - 1]}\n"
-            '    offer() { mapfile -t COMPREPLY < <(compgen -W "$1" -- "$word"); }\n'
+            "    local word=${COMP_WORDS[COMP_CWORD]} previous=${COMP_WORDS[COMP_CWORD - 1]}\n"
+            '    suggest() { mapfile -t COMPREPLY < <(compgen -W "$1" -- "$word"); }\n'
             "    COMPREPLY=()\n"
             "    case $((COMP_CWORD > 1)):${COMP_WORDS[1]} in\n"]
     text += [f"    1:{subcommand_name(subcommand)})\n"
@@ -37,7 +37,7 @@ def bash(program):
              for subcommand in program.subcommands]
     text.append(f"    *)\n{bash_cases(program, '        ')}        ;;\n"
                 "    esac\n"
-                "    unset -f offer\n"
+                "    unset -f suggest\n"
                 "}\n"
                 f"complete -F {function} {program.name}\n")
     return "".join(text)
@@ -45,15 +45,16 @@ def bash(program):
 
 def zsh_arguments(program):
     def escape(text):
-        return "".join("\\" + letter if letter in "[]:\\" else letter for letter in text)
+        return "".join("\\" + char if char in "[]:\\" else char for char in text)
 
     def value(option):
         action = (f"({' '.join(option.choices)})" if option.choices
                   else "_files" if option.is_file else " ")
         return f":{escape(option.value)}:{action}" if option.value else ""
 
-    specs = [f"{'*' if 'repeat' in option.description else ''}{name}[{escape(option.description)}]"
-             f"{value(option)}" for option in program.options for name in option.names]
+    specs = [f"{'*' if 'repeatable' in option.description else ''}{name}"
+             f"[{escape(option.description)}]{value(option)}"
+             for option in program.options for name in option.names]
     specs += [f"*{value(positional)}" for positional in program.positionals]
     return "_arguments" + "".join(f" \\\n        {quote(spec)}" for spec in specs) + "\n"
 
@@ -65,10 +66,10 @@ def zsh(program):
         text += [f"    {subcommand_name(subcommand)})\n        shift words\n        ((CURRENT--))\n"
                  f"        {zsh_arguments(subcommand)}        return\n        ;;\n"
                  for subcommand in program.subcommands]
-        text.append("    esac\nelse\n    local -a verbs=(")
+        text.append("    esac\nelse\n    local -a subcommands=(")
         text += [f"\n        {quote(subcommand_name(subcommand) + ':' + subcommand.description)}"
                  for subcommand in program.subcommands]
-        text.append("\n    )\n    _describe verb verbs\nfi\n")
+        text.append("\n    )\n    _describe command subcommands\nfi\n")
     return "".join(text) + zsh_arguments(program)
 
 

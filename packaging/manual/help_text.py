@@ -21,7 +21,7 @@ class Option:
 
 @dataclass
 class Program:
-    name: str  # "swimscope-node peek"
+    name: str  # "swimscope-node members"
     description: str
     usage: str
     positionals: list = field(default_factory=list)

@@ -42,14 +42,14 @@ def man_page(program, version, extra_sections="", commands="", see_also=()):
     text.append(f".SH DESCRIPTION\n{escape(program.description)}\n")
     text += [f".PP\n{escape(note)}\n" for note in program.notes]
     if program.subcommands:
-        text.append(".SH VERBS\nEach has a page of its own.\n")
+        text.append(".SH COMMANDS\nEach command has its own manual page.\n")
         text += [entry(bold(subcommand.name.split()[-1]), subcommand.description)
                  for subcommand in program.subcommands]
     text.append(".SH OPTIONS\n")
     text += map(option_entry, program.positionals + program.options)
     text.append(extra_sections)
     if commands:
-        text.append(f".SH COMMANDS\n{command_entries(commands)}")
+        text.append(f".SH CONSOLE COMMANDS\n{command_entries(commands)}")
     text.append(".SH SEE ALSO\n")
     text.append(",\n".join(f".BR {escape(page)} (1)" for page in see_also).replace(",\n.", " ,\n."))
     return "".join(text) + "\n"

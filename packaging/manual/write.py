@@ -1,7 +1,8 @@
 """Generates man pages and shell completions: write.py DIRECTORY PROGRAM...
 
 DIRECTORY receives the tree that is installed under /usr/share. The sources are the --help output,
-the console commands of swimscope-node, and NAME.roff in this folder."""
+the console commands of swimscope-node, and NAME.roff in this directory."""
+import json
 import sys
 from pathlib import Path
 
@@ -17,10 +18,17 @@ def write(path, text):
     path.write_text(text, encoding="utf-8")
 
 
+def console_help(path):
+    """Returns the console's help text. JSON output separates it from the lab's event lines."""
+    output = run(path, "lab", "--nodes", "1", "--json", stdin="help\nquit\n")
+    records = map(json.loads, output.splitlines())
+    return next(record["text"] for record in records if record["event"] == "help")
+
+
 def write_manual(share, path, names):
     program = parse_program(path, path.name)
     version = run(path, "--version").split()[-1]
-    commands = run(path, "lab", "--nodes", "1", stdin="help\nquit\n") if program.subcommands else ""
+    commands = console_help(path) if program.subcommands else ""
     roff_file = HERE / f"{program.name}.roff"
     pages = [command.page for command in [program, *program.subcommands]]
     for command in [program, *program.subcommands]:

@@ -4,41 +4,27 @@
     <context>
         <name>EventText</name>
         <message numerus="yes">
-            <source>Joined through %1, which knows %n node(s)</source>
+            <source>Join push/pull with %1 completed (%n node(s) received)</source>
             <translation>
-                <numerusform>Joined through %1, which knows %n node</numerusform>
-                <numerusform>Joined through %1, which knows %n nodes</numerusform>
+                <numerusform>Join push/pull with %1 completed (%n node received)</numerusform>
+                <numerusform>Join push/pull with %1 completed (%n nodes received)</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>Exchanged full state with %1, which knows %n node(s)</source>
+            <source>Push/pull with %1 completed (%n node(s) received)</source>
             <translation>
-                <numerusform>Exchanged full state with %1, which knows %n node</numerusform>
-                <numerusform>Exchanged full state with %1, which knows %n nodes</numerusform>
+                <numerusform>Push/pull with %1 completed (%n node received)</numerusform>
+                <numerusform>Push/pull with %1 completed (%n nodes received)</numerusform>
             </translation>
         </message>
     </context>
     <context>
         <name>EventsPage</name>
         <message numerus="yes">
-            <source>%n event(s)</source>
-            <translation>
-                <numerusform>%n event</numerusform>
-                <numerusform>%n events</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source>%1 of %n event(s)</source>
             <translation>
                 <numerusform>%1 of %n event</numerusform>
                 <numerusform>%1 of %n events</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n new</source>
-            <translation>
-                <numerusform>%n new</numerusform>
-                <numerusform>%n new</numerusform>
             </translation>
         </message>
         <message numerus="yes">
@@ -49,10 +35,24 @@
             </translation>
         </message>
         <message numerus="yes">
-            <source>the last %n event(s)</source>
+            <source>%n event(s)</source>
             <translation>
-                <numerusform>the last %n event</numerusform>
-                <numerusform>the last %n events</numerusform>
+                <numerusform>%n event</numerusform>
+                <numerusform>%n events</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Last %n event(s)</source>
+            <translation>
+                <numerusform>Last %n event</numerusform>
+                <numerusform>Last %n events</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n new</source>
+            <translation>
+                <numerusform>%n new</numerusform>
+                <numerusform>%n new</numerusform>
             </translation>
         </message>
     </context>
@@ -93,27 +93,27 @@
     <context>
         <name>RttChart</name>
         <message numerus="yes">
-            <source>%n sample(s)</source>
+            <source>%n sample(s) in %1. Latest: %3 (%2 ago).</source>
             <translation>
-                <numerusform>%n sample</numerusform>
-                <numerusform>%n samples</numerusform>
+                <numerusform>%n sample in %1. Latest: %3 (%2 ago).</numerusform>
+                <numerusform>%n samples in %1. Latest: %3 (%2 ago).</numerusform>
             </translation>
         </message>
     </context>
     <context>
         <name>ConnectionBanner</name>
         <message numerus="yes">
-            <source>%n observer(s) answered, oldest %1</source>
+            <source>%n node(s) responding · data age %1</source>
             <translation>
-                <numerusform>%n observer answered, oldest %1</numerusform>
-                <numerusform>%n observers answered, oldest %1</numerusform>
+                <numerusform>%n node responding · data age %1</numerusform>
+                <numerusform>%n nodes responding · data age %1</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>measures links: pings %n member(s) and has them ping each other, nothing is announced</source>
+            <source>Measuring connectivity: pinging %n node(s) directly and indirectly. Not a cluster member.</source>
             <translation>
-                <numerusform>measures links: pings %n member and has it ping the others, nothing is announced</numerusform>
-                <numerusform>measures links: pings %n members and has them ping each other, nothing is announced</numerusform>
+                <numerusform>Measuring connectivity: pinging %n node directly and indirectly. Not a cluster member.</numerusform>
+                <numerusform>Measuring connectivity: pinging %n nodes directly and indirectly. Not a cluster member.</numerusform>
             </translation>
         </message>
     </context>
@@ -130,17 +130,17 @@
     <context>
         <name>StatusLine</name>
         <message numerus="yes">
+            <source>Polling %n node(s)</source>
+            <translation>
+                <numerusform>Polling %n node</numerusform>
+                <numerusform>Polling %n nodes</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
             <source>%n node(s)</source>
             <translation>
                 <numerusform>%n node</numerusform>
                 <numerusform>%n nodes</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>reading from %n member(s)</source>
-            <translation>
-                <numerusform>reading from %n member</numerusform>
-                <numerusform>reading from %n members</numerusform>
             </translation>
         </message>
     </context>
@@ -154,51 +154,51 @@
             </translation>
         </message>
         <message numerus="yes">
-            <source>Open a demo of %n node(s)</source>
+            <source>Open a lab with %n node(s)</source>
             <translation>
-                <numerusform>Open a demo of %n node</numerusform>
-                <numerusform>Open a demo of %n nodes</numerusform>
+                <numerusform>Open a lab with %n node</numerusform>
+                <numerusform>Open a lab with %n nodes</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>Open a lab of %n node(s)</source>
+            <source>Start a demo cluster with %n node(s)</source>
             <translation>
-                <numerusform>Open a lab of %n node</numerusform>
-                <numerusform>Open a lab of %n nodes</numerusform>
+                <numerusform>Start a demo cluster with %n node</numerusform>
+                <numerusform>Start a demo cluster with %n nodes</numerusform>
             </translation>
         </message>
     </context>
     <context>
         <name>ReportedStatesView</name>
         <message numerus="yes">
-            <source>%1 of %n observer(s) differ from most</source>
+            <source>%1 of %n node(s) disagree with the majority</source>
             <translation>
-                <numerusform>%1 of %n observer differs from most</numerusform>
-                <numerusform>%1 of %n observers differ from most</numerusform>
+                <numerusform>%1 of %n node disagrees with the majority</numerusform>
+                <numerusform>%1 of %n nodes disagree with the majority</numerusform>
             </translation>
         </message>
     </context>
     <context>
         <name>Confirmations</name>
         <message numerus="yes">
-            <source>Send this message to %n node(s) of %1?</source>
+            <source>Send this message to %n node(s) in %1?</source>
             <translation>
-                <numerusform>Send this message to %n node of %1?</numerusform>
-                <numerusform>Send this message to %n nodes of %1?</numerusform>
+                <numerusform>Send this message to %n node in %1?</numerusform>
+                <numerusform>Send this message to %n nodes in %1?</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>Send %n datagram(s) to the members of %1?</source>
+            <source>Send %n UDP packet(s) to the nodes in %1?</source>
             <translation>
-                <numerusform>Send %n datagram to the members of %1?</numerusform>
-                <numerusform>Send %n datagrams to the members of %1?</numerusform>
+                <numerusform>Send %n UDP packet to the nodes in %1?</numerusform>
+                <numerusform>Send %n UDP packets to the nodes in %1?</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>This session only reads so far. Each of %n member(s) is pinged, and asked to ping each other one. Nothing is announced. You are not asked again in this session.</source>
+            <source>This session is in Observe (TCP only) mode. Swimscope will ping %n node(s) and request indirect probes between all pairs, without joining the cluster. This confirmation is shown once per session.</source>
             <translation>
-                <numerusform>This session only reads so far. %n member is pinged. Nothing is announced. You are not asked again in this session.</numerusform>
-                <numerusform>This session only reads so far. Each of %n members is pinged, and asked to ping each other one. Nothing is announced. You are not asked again in this session.</numerusform>
+                <numerusform>This session is in Observe (TCP only) mode. Swimscope will ping %n node and request indirect probes between all pairs, without joining the cluster. This confirmation is shown once per session.</numerusform>
+                <numerusform>This session is in Observe (TCP only) mode. Swimscope will ping %n nodes and request indirect probes between all pairs, without joining the cluster. This confirmation is shown once per session.</numerusform>
             </translation>
         </message>
     </context>
@@ -245,44 +245,44 @@
     <context>
         <name>ComparisonFormatter</name>
         <message numerus="yes">
-            <source>%n false death(s) against %1</source>
+            <source>%n false positive(s) vs. %1 in the other run</source>
             <translation>
-                <numerusform>%n false death against %1</numerusform>
-                <numerusform>%n false deaths against %1</numerusform>
+                <numerusform>%n false positive vs. %1 in the other run</numerusform>
+                <numerusform>%n false positives vs. %1 in the other run</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>%n suspicion(s) against %1</source>
+            <source>%n suspicion(s) vs. %1 in the other run</source>
             <translation>
-                <numerusform>%n suspicion against %1</numerusform>
-                <numerusform>%n suspicions against %1</numerusform>
+                <numerusform>%n suspicion vs. %1 in the other run</numerusform>
+                <numerusform>%n suspicions vs. %1 in the other run</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>%n message(s) that you dropped or delayed here went as usual there.</source>
+            <source>%n manual message drop(s) or delay(s) did not apply to the other run.</source>
             <translation>
-                <numerusform>%n message that you dropped or delayed here went as usual there.</numerusform>
-                <numerusform>%n messages that you dropped or delayed here went as usual there.</numerusform>
+                <numerusform>%n manual message drop or delay did not apply to the other run.</numerusform>
+                <numerusform>%n manual message drops or delays did not apply to the other run.</numerusform>
             </translation>
         </message>
     </context>
     <context>
         <name>DisseminationFormatter</name>
         <message numerus="yes">
-            <source>%1 of %n node(s) know it</source>
+            <source>Received by %1 of %n node(s)</source>
             <translation>
-                <numerusform>%1 of %n node know it</numerusform>
-                <numerusform>%1 of %n nodes know it</numerusform>
+                <numerusform>Received by %1 of %n node</numerusform>
+                <numerusform>Received by %1 of %n nodes</numerusform>
             </translation>
         </message>
     </context>
     <context>
         <name>DeadlineCard</name>
         <message numerus="yes">
-            <source>%n agree(s)</source>
+            <source>%n confirmation(s)</source>
             <translation>
-                <numerusform>%n agrees</numerusform>
-                <numerusform>%n agree</numerusform>
+                <numerusform>%n confirmation</numerusform>
+                <numerusform>%n confirmations</numerusform>
             </translation>
         </message>
     </context>
@@ -307,56 +307,39 @@
         </message>
     </context>
     <context>
-        <name>LessonText</name>
-        <message numerus="yes">
-            <source>Deaths declared of nodes that run: at most %n</source>
-            <translation>
-                <numerusform>Deaths declared of nodes that run: at most %n</numerusform>
-                <numerusform>Deaths declared of nodes that run: at most %n</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Deaths declared of nodes that run: at least %n</source>
-            <translation>
-                <numerusform>Deaths declared of nodes that run: at least %n</numerusform>
-                <numerusform>Deaths declared of nodes that run: at least %n</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
         <name>MemberViewsText</name>
         <message numerus="yes">
-            <source>live, %n observer(s)</source>
+            <source>Live · %n observer(s)</source>
             <translation>
-                <numerusform>live, %n observer</numerusform>
-                <numerusform>live, %n observers</numerusform>
+                <numerusform>Live · %n observer</numerusform>
+                <numerusform>Live · %n observers</numerusform>
             </translation>
         </message>
     </context>
     <context>
         <name>TraceText</name>
         <message numerus="yes">
-            <source>Up to %n node(s) doubt %1 here.</source>
+            <source>%n node(s) report %1 as dead in this time range.</source>
             <translation>
-                <numerusform>Up to %n node doubts %1 here.</numerusform>
-                <numerusform>Up to %n nodes doubt %1 here.</numerusform>
+                <numerusform>%n node reports %1 as dead in this time range.</numerusform>
+                <numerusform>%n nodes report %1 as dead in this time range.</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>%n node(s) hold %1 for dead here.</source>
+            <source>Up to %n node(s) suspect %1 in this time range.</source>
             <translation>
-                <numerusform>%n node holds %1 for dead here.</numerusform>
-                <numerusform>%n nodes hold %1 for dead here.</numerusform>
+                <numerusform>%n node suspects %1 in this time range.</numerusform>
+                <numerusform>Up to %n nodes suspect %1 in this time range.</numerusform>
             </translation>
         </message>
     </context>
     <context>
         <name>SuspicionChart</name>
         <message numerus="yes">
-            <source>At most %n node(s) at once.</source>
+            <source>Peak: %n node(s)</source>
             <translation>
-                <numerusform>At most %n node at once.</numerusform>
-                <numerusform>At most %n nodes at once.</numerusform>
+                <numerusform>Peak: %n node</numerusform>
+                <numerusform>Peak: %n nodes</numerusform>
             </translation>
         </message>
     </context>
@@ -370,17 +353,17 @@
             </translation>
         </message>
         <message numerus="yes">
-            <source>%n more had no room</source>
+            <source>%n more omitted (trace limit)</source>
             <translation>
-                <numerusform>%n more had no room</numerusform>
-                <numerusform>%n more had no room</numerusform>
+                <numerusform>%n more omitted (trace limit)</numerusform>
+                <numerusform>%n more omitted (trace limit)</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>%n of them not drawn, for clearness</source>
+            <source>%n hidden for readability</source>
             <translation>
-                <numerusform>%n of them not drawn, for clearness</numerusform>
-                <numerusform>%n of them not drawn, for clearness</numerusform>
+                <numerusform>%n hidden for readability</numerusform>
+                <numerusform>%n hidden for readability</numerusform>
             </translation>
         </message>
     </context>
@@ -401,20 +384,20 @@
             </translation>
         </message>
         <message numerus="yes">
-            <source>%n link(s) or node(s) with other links</source>
+            <source>%n link override(s)</source>
             <translation>
-                <numerusform>%n link or node unlike the others</numerusform>
-                <numerusform>%n links or nodes unlike the others</numerusform>
+                <numerusform>%n link override</numerusform>
+                <numerusform>%n link overrides</numerusform>
             </translation>
         </message>
     </context>
     <context>
         <name>AlertPolicy</name>
         <message numerus="yes">
-            <source>%n member(s) are suspected to be dead</source>
+            <source>%n node(s) suspected of failure</source>
             <translation>
-                <numerusform>%n member is suspected to be dead</numerusform>
-                <numerusform>%n members are suspected to be dead</numerusform>
+                <numerusform>%n node suspected of failure</numerusform>
+                <numerusform>%n nodes suspected of failure</numerusform>
             </translation>
         </message>
         <message numerus="yes">
@@ -428,20 +411,20 @@
     <context>
         <name>MemberViewsMatrix</name>
         <message numerus="yes">
-            <source>Island %1: %n observer(s)</source>
+            <source>Group %1: %n node(s)</source>
             <translation>
-                <numerusform>Island %1: %n observer</numerusform>
-                <numerusform>Island %1: %n observers</numerusform>
+                <numerusform>Group %1: %n node</numerusform>
+                <numerusform>Group %1: %n nodes</numerusform>
             </translation>
         </message>
     </context>
     <context>
         <name>ClusterHeadline</name>
         <message numerus="yes">
-            <source>split in %n</source>
+            <source>%n partition(s)</source>
             <translation>
-                <numerusform>split in %n</numerusform>
-                <numerusform>split in %n</numerusform>
+                <numerusform>%n partition</numerusform>
+                <numerusform>%n partitions</numerusform>
             </translation>
         </message>
         <message numerus="yes">
@@ -526,30 +509,30 @@
     <context>
         <name>InvitationButton</name>
         <message numerus="yes">
-            <source>%n guest(s)</source>
+            <source>%n external node(s)</source>
             <translation>
-                <numerusform>%n guest</numerusform>
-                <numerusform>%n guests</numerusform>
+                <numerusform>%n external node</numerusform>
+                <numerusform>%n external nodes</numerusform>
             </translation>
         </message>
     </context>
     <context>
         <name>InvitationWindow</name>
         <message numerus="yes">
-            <source>%n guest(s) here</source>
+            <source>%n external node(s) joined</source>
             <translation>
-                <numerusform>%n guest is here</numerusform>
-                <numerusform>%n guests are here</numerusform>
+                <numerusform>%n external node joined</numerusform>
+                <numerusform>%n external nodes joined</numerusform>
             </translation>
         </message>
     </context>
     <context>
         <name>ConnectivityPage</name>
         <message numerus="yes">
-            <source>%1; %n newer member(s) not asked yet</source>
+            <source>%1, %n new node(s) not measured</source>
             <translation>
-                <numerusform>%1; %n newer member not asked yet</numerusform>
-                <numerusform>%1; %n newer members not asked yet</numerusform>
+                <numerusform>%1, %n new node not measured</numerusform>
+                <numerusform>%1, %n new nodes not measured</numerusform>
             </translation>
         </message>
     </context>

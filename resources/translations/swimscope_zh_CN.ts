@@ -4,6 +4,150 @@
     <context>
         <name>Engine</name>
         <message>
+            <source>truncated Alertmanager record</source>
+            <translation>Alertmanager 记录被截断</translation>
+        </message>
+        <message>
+            <source>malformed Alertmanager record</source>
+            <translation>Alertmanager 记录格式错误</translation>
+        </message>
+        <message>
+            <source>not an Alertmanager state update</source>
+            <translation>不是 Alertmanager 状态更新</translation>
+        </message>
+        <message>
+            <source>not an Alertmanager state</source>
+            <translation>不是 Alertmanager 状态</translation>
+        </message>
+        <message>
+            <source>too many parts in the Alertmanager state</source>
+            <translation>Alertmanager 状态的分片过多</translation>
+        </message>
+        <message>
+            <source>The local node is already leaving</source>
+            <translation>本地节点正在离开集群</translation>
+        </message>
+        <message>
+            <source>Cannot send: Serf and Consul agents parse every message as Serf protocol. Send a user event instead (event NAME [PAYLOAD]).</source>
+            <translation>无法发送：Serf 和 Consul agent 会把每条消息按 Serf 协议解析。请改发用户事件（event NAME [PAYLOAD]）。</translation>
+        </message>
+        <message>
+            <source>Cannot send: Nomad servers and Consul&apos;s WAN pool parse every message as Serf protocol.</source>
+            <translation>无法发送：Nomad 服务器和 Consul 的 WAN 池会把每条消息按 Serf 协议解析。</translation>
+        </message>
+        <message>
+            <source>Cannot send: Alertmanager discards every message that is not an encoded state update.</source>
+            <translation>无法发送：Alertmanager 会丢弃所有不是已编码状态更新的消息。</translation>
+        </message>
+        <message>
+            <source>Cannot send: dskit discards every message that is not an encoded key-value pair.</source>
+            <translation>无法发送：dskit 会丢弃所有不是已编码键值对的消息。</translation>
+        </message>
+        <message>
+            <source>Cannot send: the first byte is a Serf message type. Use the envelope.</source>
+            <translation>无法发送：首字节是 Serf 消息类型。请使用信封。</translation>
+        </message>
+        <message>
+            <source>Cannot send: the message is empty.</source>
+            <translation>无法发送：消息为空。</translation>
+        </message>
+        <message>
+            <source>Cannot send: Nomad servers and Consul&apos;s WAN pool ignore user events.</source>
+            <translation>无法发送：Nomad 服务器和 Consul 的 WAN 池会忽略用户事件。</translation>
+        </message>
+        <message>
+            <source>missing Swimscope envelope marker</source>
+            <translation>缺少 Swimscope 信封标记</translation>
+        </message>
+        <message>
+            <source>malformed Swimscope envelope</source>
+            <translation>Swimscope 信封格式错误</translation>
+        </message>
+        <message>
+            <source>Cannot send: user events require a Serf or Consul cluster.</source>
+            <translation>无法发送：用户事件仅适用于 Serf 或 Consul 集群。</translation>
+        </message>
+        <message>
+            <source>Cannot set tags: they would overwrite the local node&apos;s raw metadata. Run &quot;meta&quot; to clear it first.</source>
+            <translation>无法设置标签：标签会覆盖本地节点的原始元数据。请先运行“meta”将其清空。</translation>
+        </message>
+        <message>
+            <source>Tags too large: {0} bytes (maximum {1})</source>
+            <translation>标签过大：{0} 字节（上限 {1} 字节）</translation>
+        </message>
+        <message>
+            <source>Metadata too large: {0} bytes (maximum {1})</source>
+            <translation>元数据过大：{0} 字节（上限 {1} 字节）</translation>
+        </message>
+        <message>
+            <source>missing or unsupported coordinate in the ack</source>
+            <translation>应答中缺少坐标或坐标版本不受支持</translation>
+        </message>
+        <message>
+            <source>malformed network coordinate</source>
+            <translation>网络坐标格式错误</translation>
+        </message>
+        <message>
+            <source>malformed Serf {0} message</source>
+            <translation>Serf {0} 消息格式错误</translation>
+        </message>
+        <message>
+            <source>the payload is not a Serf key request</source>
+            <translation>载荷不是 Serf 密钥请求</translation>
+        </message>
+        <message>
+            <source>malformed Serf key request</source>
+            <translation>Serf 密钥请求格式错误</translation>
+        </message>
+        <message>
+            <source>the payload is not a Serf key response</source>
+            <translation>载荷不是 Serf 密钥响应</translation>
+        </message>
+        <message>
+            <source>malformed Serf key response</source>
+            <translation>Serf 密钥响应格式错误</translation>
+        </message>
+        <message>
+            <source>Cannot send: the user event has no name.</source>
+            <translation>无法发送：用户事件没有名称。</translation>
+        </message>
+        <message>
+            <source>Cannot send: the user event is {0} bytes, and Serf&apos;s limit is {1}.</source>
+            <translation>无法发送：用户事件为 {0} 字节，超过 Serf 的上限 {1} 字节。</translation>
+        </message>
+        <message>
+            <source>the user state is not a Serf state</source>
+            <translation>用户状态不是 Serf 状态</translation>
+        </message>
+        <message>
+            <source>malformed Serf state</source>
+            <translation>Serf 状态格式错误</translation>
+        </message>
+        <message>
+            <source>Invalid tag name &quot;{0}&quot;: must not be empty or contain whitespace or &quot;=&quot;</source>
+            <translation>标签名“{0}”无效：不能为空，也不能包含空白字符或“=”</translation>
+        </message>
+        <message>
+            <source>Invalid value for tag &quot;{0}&quot;: must not contain whitespace</source>
+            <translation>标签“{0}”的值无效：不能包含空白字符</translation>
+        </message>
+        <message>
+            <source>Invalid CIDR block &quot;{0}&quot;: expected ADDRESS/PREFIX, such as 10.0.0.0/8</source>
+            <translation>CIDR 地址块“{0}”无效：应为 ADDRESS/PREFIX，例如 10.0.0.0/8</translation>
+        </message>
+        <message>
+            <source>gossip key {0} is {1} bytes long (expected 16, 24 or 32)</source>
+            <translation>第 {0} 个 Gossip 密钥长度为 {1} 字节（应为 16、24 或 32 字节）</translation>
+        </message>
+        <message>
+            <source>gossip key {0} is not valid base64 or hex</source>
+            <translation>第 {0} 个 Gossip 密钥不是有效的 base64 或十六进制编码</translation>
+        </message>
+        <message>
+            <source>no gossip key found</source>
+            <translation>未找到 Gossip 密钥</translation>
+        </message>
+        <message>
             <source>(no name)</source>
             <translation>（无名称）</translation>
         </message>
@@ -32,206 +176,1026 @@
             <translation>{0} 分钟</translation>
         </message>
         <message>
-            <source>{0} declared it dead at incarnation {1}</source>
-            <translation>{0} 在 incarnation {1} 判定它失效</translation>
+            <source>network interface &quot;{0}&quot; does not exist on this host</source>
+            <translation>本机不存在网络接口“{0}”</translation>
         </message>
         <message>
-            <source>{0} suspects it at incarnation {1}</source>
-            <translation>{0} 在 incarnation {1} 怀疑它</translation>
+            <source>missing node name before &quot;/&quot;</source>
+            <translation>“/”前缺少节点名称</translation>
         </message>
         <message>
-            <source>{0}, first hand: it told us itself</source>
-            <translation>{0}，第一手：由它亲自告知</translation>
+            <source>expected the address of one node, not a CIDR block</source>
+            <translation>应为单个节点的地址，而不是 CIDR 地址块</translation>
         </message>
         <message>
-            <source>{0}, heard from {1}</source>
-            <translation>{0}，听 {1} 转述</translation>
+            <source>a URL is not supported (remove the scheme)</source>
+            <translation>不支持 URL（请去掉协议前缀）</translation>
         </message>
         <message>
-            <source>{0}, passed on: it has this from another&apos;s table</source>
-            <translation>{0}，间接得知：来自别的成员的成员表</translation>
+            <source>the port must be a number from 1 to 65535</source>
+            <translation>端口必须是 1 到 65535 的数字</translation>
         </message>
         <message>
-            <source>{0} is held dead by {1} of {2}</source>
-            <translation>{2}中有 {1} 个认为 {0} 已失效</translation>
+            <source>missing host</source>
+            <translation>缺少主机名或 IP 地址</translation>
         </message>
         <message>
-            <source>{0} is suspected by {1} of {2}</source>
-            <translation>{2}中有 {1} 个怀疑 {0}</translation>
+            <source>the host name contains whitespace</source>
+            <translation>主机名包含空白字符</translation>
         </message>
         <message>
-            <source>It runs and answers us: look at the network between it and its accusers, UDP first.</source>
-            <translation>它在运行并会应答我们：请检查它与指控者之间的网络，先查 UDP。</translation>
+            <source>{0} is not a unicast address</source>
+            <translation>{0} 不是单播地址</translation>
         </message>
         <message>
-            <source>{0} is suspected by {1}, as gossip has it</source>
-            <translation>据 Gossip 传播的消息，{1} 怀疑 {0}</translation>
+            <source>a link-local address requires an interface, such as {0}%eth0</source>
+            <translation>链路本地地址需要指定网络接口，例如 {0}%eth0</translation>
         </message>
         <message>
-            <source>Read the tables again to see who believes it, and look whether {0} runs.</source>
-            <translation>请重新读取成员表，看看谁相信这一点，并检查 {0} 是否在运行。</translation>
+            <source>malformed IPv6 address</source>
+            <translation>IPv6 地址格式错误</translation>
         </message>
         <message>
-            <source>Look at {0} itself: an overloaded processor, a full receive buffer or its own network make the others seem dead.</source>
-            <translation>请检查 {0} 本身：处理器过载、接收缓冲区已满或自身网络故障，都会使其他成员看似失效。</translation>
+            <source>port &quot;{0}&quot; is not a number from 0 to 65535</source>
+            <translation>端口“{0}”不是 0 到 65535 的数字</translation>
         </message>
         <message>
-            <source>{0} is at {1} for {2}, but at {3} for {4}</source>
-            <translation>{0} 的位置说法不一：{2} 认为在 {1}，{4} 认为在 {3}</translation>
+            <source>&quot;{0}&quot; is not an IP address</source>
+            <translation>“{0}”不是 IP 地址</translation>
         </message>
         <message>
-            <source>{0}: {1}</source>
-            <translation>{0}：{1}</translation>
+            <source>{0} is a directory</source>
+            <translation>{0} 是目录</translation>
         </message>
         <message>
-            <source>{0} tells everybody that it is at {1}, which is loopback: on another host that is somebody else</source>
-            <translation>{0} 向所有成员宣称自己在 {1}，而这是回环地址：在别的主机上它指向别的机器</translation>
+            <source>{0} is a device file</source>
+            <translation>{0} 是设备文件</translation>
         </message>
         <message>
-            <source>{0} tells everybody that it is at {1}, which is no address that anybody can dial</source>
-            <translation>{0} 向所有成员宣称自己在 {1}，而这个地址谁都无法连接</translation>
+            <source>Cannot read {0}: {1}</source>
+            <translation>无法读取 {0}：{1}</translation>
         </message>
         <message>
-            <source>the others are at ordinary addresses</source>
-            <translation>其他成员使用的都是正常地址</translation>
+            <source>{0} is a pipe with no writer</source>
+            <translation>{0} 是没有写入端的管道</translation>
         </message>
         <message>
-            <source>Set the advertise address of {0} to one that the others can dial.</source>
-            <translation>请把 {0} 的通告地址设为其他成员可以连接的地址。</translation>
+            <source>{0} is larger than {1} bytes</source>
+            <translation>{0} 超过 {1} 字节</translation>
         </message>
         <message>
-            <source>at the address of {0} answers {1}</source>
-            <translation>在 {0} 的地址上应答的是 {1}</translation>
-        </message>
-        <message>
-            <source>a ping came from {0} in the name of {1}</source>
-            <translation>收到来自 {0} 的 ping，自称 {1}</translation>
-        </message>
-        <message>
-            <source>packets of {0} come from {1}, though it says that it is at {2}</source>
-            <translation>{0} 的数据包来自 {1}，而它宣称自己在 {2}</translation>
-        </message>
-        <message>
-            <source>{0} pings in a row said so</source>
-            <translation>连续 {0} 次 ping 都是如此</translation>
-        </message>
-        <message>
-            <source>A translation of addresses is in the way, or its advertise address is wrong; the others answer to the address that it says.</source>
-            <translation>中间存在地址转换，或其通告地址有误；其他成员会向它宣称的地址应答。</translation>
-        </message>
-        <message>
-            <source>the tables</source>
-            <translation>成员表</translation>
-        </message>
-        <message>
-            <source>gossip from {0}</source>
-            <translation>来自 {0} 的 Gossip</translation>
-        </message>
-        <message>
-            <source>Open UDP for the gossip port between here and the members, both ways.</source>
-            <translation>请在本机与成员之间双向放行 Gossip 端口的 UDP。</translation>
-        </message>
-        <message>
-            <source>Open UDP for the gossip port of {0}, both ways; members with blocked UDP flap.</source>
-            <translation>请双向放行 {0} 的 Gossip 端口的 UDP；UDP 受阻的成员会出现状态抖动（flapping）。</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} members</source>
-            <translation>
-                <numerusform>{0} 个成员</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>no metadata</source>
-            <translation>无元数据</translation>
-        </message>
-        <message>
-            <source>Change a tag of {0} or restart it: its next incarnation replaces both.</source>
-            <translation>请修改 {0} 的一个标签或将其重启：下一个 incarnation 会取代这两份元数据。</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} is missing at {1} of {2}: {3} do not list it</source>
-            <translation>
-                <numerusform>{2}中有 {1} 个缺少 {0}：{3} 未列出它</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} hold other metadata of {1} than {2}, both at incarnation {3}</source>
-            <translation>
-                <numerusform>{0} 与 {2} 保存的 {1} 的元数据不同，incarnation 均为 {3}</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>and {0} more</source>
-            <translation>以及另外 {0} 条</translation>
-        </message>
-        <message>
-            <source>{0} has left for {1} of {2}</source>
-            <translation>{2}中有 {1} 个认为 {0} 已离开</translation>
-        </message>
-        <message>
-            <source>{0} is not listed any more by {1} of {2}</source>
-            <translation>{2}中有 {1} 个已不再列出 {0}</translation>
-        </message>
-        <message>
-            <source>{0} still holds it alive at incarnation {1}</source>
-            <translation>{0} 仍认为它存活，incarnation {1}</translation>
-        </message>
-        <message>
-            <source>{0}&apos;s next table exchange brings it back: nobody else remembers its death</source>
-            <translation>{0} 的下一次推拉同步会让它复活：已无其他成员记得它失效</translation>
-        </message>
-        <message>
-            <source>{0}&apos;s next table exchange brings it back: its incarnation {1} beats {2}</source>
-            <translation>{0} 的下一次推拉同步会让它复活：其 incarnation {1} 高于 {2}</translation>
-        </message>
-        <message>
-            <source>{0} cannot bring it back while the others remember its death at incarnation {1}, but can once they have forgotten it</source>
-            <translation>只要其他成员还记得它在 incarnation {1} 失效，{0} 就无法让它复活；一旦他们忘记便可以</translation>
+            <source>{0} is not a text file</source>
+            <translation>{0} 不是文本文件</translation>
         </message>
         <message>
             <source>{0}; {1}</source>
             <translation>{0}；{1}</translation>
         </message>
         <message>
-            <source>Check why {0} does not receive gossip. Removing {1} on other nodes has no lasting effect while any node lists it as alive.</source>
-            <translation>请检查 {0} 为何收不到 gossip。只要还有节点将 {1} 列为存活，在其他节点上移除它就不会持久生效。</translation>
+            <source>Unknown cause &quot;{0}&quot;</source>
+            <translation>未知原因“{0}”</translation>
         </message>
         <message>
-            <source>a dead row is never believed by others, so nobody brings it back</source>
-            <translation>失效的条目不会被其他成员采信，因此不会有谁让它复活</translation>
+            <source>Invalid mode &quot;{0}&quot;: expected observe-tcp, observe or join</source>
+            <translation>模式“{0}”无效：应为 observe-tcp、observe 或 join</translation>
         </message>
         <message>
-            <source>Nothing needs to be done; a probe round that never ends would explain it.</source>
-            <translation>无需处理；可能是某轮探测一直没有结束。</translation>
+            <source>Invalid bind address: {0}</source>
+            <translation>绑定地址无效：{0}</translation>
+        </message>
+        <message>
+            <source>Invalid advertise address: {0}</source>
+            <translation>通告地址无效：{0}</translation>
+        </message>
+        <message>
+            <source>Invalid advertise address {0}: expected an IP address that peers can connect to</source>
+            <translation>通告地址 {0} 无效：应为其他节点可以连接的 IP 地址</translation>
+        </message>
+        <message>
+            <source>Invalid seed &quot;{0}&quot;: {1}. Use HOST, HOST:PORT or NAME/HOST:PORT.</source>
+            <translation>种子节点“{0}”无效：{1}。请使用 HOST、HOST:PORT 或 NAME/HOST:PORT 格式。</translation>
+        </message>
+        <message>
+            <source>Label too long: {0} bytes (maximum 255)</source>
+            <translation>标签（label）过长：{0} 字节（上限 255 字节）</translation>
+        </message>
+        <message>
+            <source>Metadata too large: {0} bytes (maximum 512)</source>
+            <translation>元数据过大：{0} 字节（上限 512 字节）</translation>
+        </message>
+        <message>
+            <source>Duplicate node name: {0} is already used by {1}</source>
+            <translation>节点名称重复：{0} 已被 {1} 使用</translation>
+        </message>
+        <message>
+            <source>The cluster does not list the local node because of this conflict</source>
+            <translation>由于此冲突，集群未列出本地节点</translation>
+        </message>
+        <message>
+            <source>Join with a different node name.</source>
+            <translation>请使用其他节点名称加入。</translation>
+        </message>
+        <message>
+            <source>Address of {0}: {1}</source>
+            <translation>{0} 的地址：{1}</translation>
+        </message>
+        <message>
+            <source>Connection lost: no node is responding</source>
+            <translation>连接中断：所有节点均无响应</translation>
+        </message>
+        <message>
+            <source>Connection restored</source>
+            <translation>连接已恢复</translation>
+        </message>
+        <message>
+            <source>{0} joined ({1})</source>
+            <translation>{0} 已加入（{1}）</translation>
+        </message>
+        <message>
+            <source>This is a Nomad server cluster, which only Nomad servers can join.</source>
+            <translation>这是 Nomad 服务器集群，只有 Nomad 服务器才能加入。</translation>
+        </message>
+        <message>
+            <source>This is a Consul WAN pool, which only Consul servers can join.</source>
+            <translation>这是 Consul WAN 池，只有 Consul 服务器才能加入。</translation>
+        </message>
+        <message>
+            <source>Use the {0} gossip port (default: {1}).</source>
+            <translation>请使用 {0} 的 Gossip 端口（默认：{1}）。</translation>
+        </message>
+        <message>
+            <source>Use the gossip port (defaults: Serf 7946, Consul 8301 and 8302, Nomad 4648, Alertmanager 9094).</source>
+            <translation>请使用 Gossip 端口（默认：Serf 7946，Consul 8301 和 8302，Nomad 4648，Alertmanager 9094）。</translation>
+        </message>
+        <message>
+            <source>Cannot resolve host name {0}.</source>
+            <translation>无法解析主机名 {0}。</translation>
+        </message>
+        <message>
+            <source>Check the spelling and the DNS settings of this host, or use an IP address.</source>
+            <translation>请检查拼写和本机的 DNS 设置，或改用 IP 地址。</translation>
+        </message>
+        <message>
+            <source>The firewall on this host blocks UDP packets to {0}.</source>
+            <translation>本机防火墙阻止了发往 {0} 的 UDP 数据包。</translation>
+        </message>
+        <message>
+            <source>The firewall on this host blocks traffic to {0}.</source>
+            <translation>本机防火墙阻止了发往 {0} 的流量。</translation>
+        </message>
+        <message>
+            <source>Allow outbound TCP and UDP to this port. To list the current rules, run &apos;nft list ruleset&apos; or &apos;iptables -L OUTPUT&apos;.</source>
+            <translation>请放行发往该端口的出站 TCP 和 UDP 流量。可运行“nft list ruleset”或“iptables -L OUTPUT”查看当前规则。</translation>
+        </message>
+        <message>
+            <source>The node at {0} responds to UDP pings, but TCP connections are closed without a response.</source>
+            <translation>{0} 上的节点响应 UDP ping，但 TCP 连接未返回数据即被关闭。</translation>
+        </message>
+        <message>
+            <source>Check for a proxy or firewall that intercepts TCP on this port.</source>
+            <translation>请检查是否有代理服务器或防火墙拦截了该端口的 TCP 流量。</translation>
+        </message>
+        <message>
+            <source>The node at {0} responds to UDP pings, but TCP connections are refused.</source>
+            <translation>{0} 上的节点响应 UDP ping，但 TCP 连接被拒绝。</translation>
+        </message>
+        <message>
+            <source>The node at {0} responds to UDP pings but is unreachable over TCP.</source>
+            <translation>{0} 上的节点响应 UDP ping，但无法通过 TCP 访问。</translation>
+        </message>
+        <message>
+            <source>Allow TCP on the same port. memberlist requires both TCP and UDP.</source>
+            <translation>请在同一端口放行 TCP。memberlist 同时需要 TCP 和 UDP。</translation>
+        </message>
+        <message>
+            <source>Connection refused at {0}.</source>
+            <translation>{0} 拒绝连接。</translation>
+        </message>
+        <message>
+            <source>Check that the node is running and listening on this port (defaults: Serf 7946, Consul 8301 and 8302, Nomad 4648, Alertmanager 9094).</source>
+            <translation>请检查节点是否正在运行并监听该端口（默认：Serf 7946，Consul 8301 和 8302，Nomad 4648，Alertmanager 9094）。</translation>
+        </message>
+        <message>
+            <source>No route from this host to {0}: {1}.</source>
+            <translation>本机没有到 {0} 的路由：{1}。</translation>
+        </message>
+        <message>
+            <source>Check the network connection, VPN and routes of this host.</source>
+            <translation>请检查本机的网络连接、VPN 和路由。</translation>
+        </message>
+        <message>
+            <source>Cannot connect to {0}: {1}.</source>
+            <translation>无法连接到 {0}：{1}。</translation>
+        </message>
+        <message>
+            <source>Check the address, routing and firewalls. A closed port would have refused the connection immediately.</source>
+            <translation>请检查地址、路由和防火墙。如果只是端口未开放，连接会立即被拒绝。</translation>
+        </message>
+        <message>
+            <source>The node at {0} responds to UDP pings but does not serve TCP connections. It may be out of file descriptors.</source>
+            <translation>{0} 上的节点响应 UDP ping，但不处理 TCP 连接，其文件描述符可能已耗尽。</translation>
+        </message>
+        <message>
+            <source>Check the node&apos;s open files and their limit (ls /proc/PID/fd, ulimit -n), and identify the clients that keep connections open.</source>
+            <translation>请检查该节点打开的文件及其上限（ls /proc/PID/fd、ulimit -n），并找出占用连接的客户端。</translation>
+        </message>
+        <message>
+            <source>Gossip is stalled on the node at {0}. The node responds to TCP pings, but push/pull times out.</source>
+            <translation>{0} 上节点的 Gossip 已停滞。该节点响应 TCP ping，但推拉同步超时。</translation>
+        </message>
+        <message>
+            <source>Check whether an event handler or the application is blocked. Restart the node if it stays blocked.</source>
+            <translation>请检查事件处理函数或应用是否被阻塞。如果持续阻塞，请重启该节点。</translation>
+        </message>
+        <message>
+            <source>{0} appears to be the {1} RPC port, not the gossip port.</source>
+            <translation>{0} 似乎是 {1} 的 RPC 端口，而非 Gossip 端口。</translation>
+        </message>
+        <message>
+            <source>{0} appears to be a {1} port other than the gossip port.</source>
+            <translation>{0} 似乎是 {1} 的其他端口，而非 Gossip 端口。</translation>
+        </message>
+        <message>
+            <source>An HTTP/2 server is listening at {0}.</source>
+            <translation>{0} 上监听的是 HTTP/2 服务器。</translation>
+        </message>
+        <message>
+            <source>An HTTP server is listening at {0}.</source>
+            <translation>{0} 上监听的是 HTTP 服务器。</translation>
+        </message>
+        <message>
+            <source>A TLS server is listening at {0}.</source>
+            <translation>{0} 上监听的是 TLS 服务器。</translation>
+        </message>
+        <message>
+            <source>Use the gossip port. Swimscope cannot observe Alertmanager or Loki clusters that use TLS for gossip.</source>
+            <translation>请使用 Gossip 端口。Swimscope 无法观察通过 TLS 传输 Gossip 的 Alertmanager 或 Loki 集群。</translation>
+        </message>
+        <message>
+            <source>The cluster at {0} uses the dskit TCP transport (Loki, Mimir, Tempo, Cortex).</source>
+            <translation>{0} 上的集群使用 dskit TCP 传输（Loki、Mimir、Tempo、Cortex）。</translation>
+        </message>
+        <message>
+            <source>Use Observe mode. Swimscope cannot join this cluster because its nodes do not accept UDP.</source>
+            <translation>请使用观察模式。该集群的节点不接受 UDP，因此 Swimscope 无法加入。</translation>
+        </message>
+        <message>
+            <source>{0} accepts TCP connections but sends no data and does not respond to pings. It may be a hung process or a proxy with no backend.</source>
+            <translation>{0} 接受 TCP 连接，但不发送数据，也不响应 ping。可能是进程已挂起，或代理服务器没有后端。</translation>
+        </message>
+        <message>
+            <source>Check whether the process is stopped or starved of resources. If you use a proxy or port forward, connect to the node directly.</source>
+            <translation>请检查进程是否已暂停或资源不足。如果使用了代理服务器或端口转发，请直接连接该节点。</translation>
+        </message>
+        <message>
+            <source>The node at {0} responds to pings but has reached its limit of concurrent push/pull requests.</source>
+            <translation>{0} 上的节点响应 ping，但并发推拉同步请求已达上限。</translation>
+        </message>
+        <message>
+            <source>Try again later. This can happen briefly when hundreds of nodes join at once.</source>
+            <translation>请稍后重试。数百个节点同时加入时可能短暂出现这种情况。</translation>
+        </message>
+        <message>
+            <source>The node at {0} does not use a label, but label {1} is configured.</source>
+            <translation>{0} 上的节点不使用标签（label），但当前配置了标签 {1}。</translation>
+        </message>
+        <message>
+            <source>Connect without a label.</source>
+            <translation>请不带标签（label）连接。</translation>
+        </message>
+        <message>
+            <source>The node at {0} requires a label, but none is configured.</source>
+            <translation>{0} 上的节点要求标签（label），但当前未配置。</translation>
+        </message>
+        <message>
+            <source>Set the label that the cluster&apos;s nodes were started with.</source>
+            <translation>请设置集群节点启动时使用的标签（label）。</translation>
+        </message>
+        <message>
+            <source>The label {1} does not match the label of the node at {0}.</source>
+            <translation>标签（label）{1} 与 {0} 上节点的标签不一致。</translation>
+        </message>
+        <message>
+            <source>Check the label. It must match exactly.</source>
+            <translation>请检查标签（label），它必须完全一致。</translation>
+        </message>
+        <message>
+            <source>The cluster at {0} requires encryption, but no gossip key is configured. The node returned a plaintext error: {1}.</source>
+            <translation>{0} 上的集群要求加密，但当前未配置 Gossip 密钥。节点以明文返回错误：{1}。</translation>
+        </message>
+        <message>
+            <source>Enter the cluster&apos;s gossip key. The cluster is partway through enabling encryption.</source>
+            <translation>请输入集群的 Gossip 密钥。该集群尚未完全启用加密。</translation>
+        </message>
+        <message>
+            <source>The cluster at {0} is encrypted (encryption version {1}), but no gossip key is configured.</source>
+            <translation>{0} 上的集群已加密（加密版本 {1}），但当前未配置 Gossip 密钥。</translation>
+        </message>
+        <message>
+            <source>Enter the cluster&apos;s gossip key. In Consul and Serf, this is the &apos;encrypt&apos; setting, generated with a command such as &apos;serf keygen&apos;.</source>
+            <translation>请输入集群的 Gossip 密钥。在 Consul 和 Serf 中即“encrypt”配置项，由“serf keygen”等命令生成。</translation>
+        </message>
+        <message>
+            <source>{0} accepts only the second of the {1} configured keys, but Swimscope encrypts with the first.</source>
+            <translation>{0} 只接受已配置的 {1} 个密钥中的第二个，而 Swimscope 使用第一个加密。</translation>
+        </message>
+        <message>
+            <source>{0} accepts only key {1} of the {2} configured keys, but Swimscope encrypts with the first.</source>
+            <translation>{0} 只接受已配置的 {2} 个密钥中的第 {1} 个，而 Swimscope 使用第一个加密。</translation>
+        </message>
+        <message>
+            <source>Move the accepted key to the top of the key list.</source>
+            <translation>请将被接受的密钥移到密钥列表首位。</translation>
+        </message>
+        <message>
+            <source>None of the {1} configured gossip keys matches the cluster at {0}.</source>
+            <translation>已配置的 {1} 个 Gossip 密钥均与 {0} 上的集群不匹配。</translation>
+        </message>
+        <message>
+            <source>The configured gossip key does not match the cluster at {0}.</source>
+            <translation>已配置的 Gossip 密钥与 {0} 上的集群不匹配。</translation>
+        </message>
+        <message>
+            <source>Enter the current gossip key. To list the keys, run &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; on a node. A wrong label also causes decryption to fail.</source>
+            <translation>请输入当前使用的 Gossip 密钥。可在节点上运行“serf keys -list”或“consul keyring -list”列出密钥。标签（label）错误同样会导致解密失败。</translation>
+        </message>
+        <message>
+            <source>The cluster at {0} is not encrypted, but a gossip key is configured. The node returned an error: {1}.</source>
+            <translation>{0} 上的集群未加密，但当前配置了 Gossip 密钥。节点返回错误：{1}。</translation>
+        </message>
+        <message>
+            <source>Connect without a gossip key.</source>
+            <translation>请不带 Gossip 密钥连接。</translation>
+        </message>
+        <message>
+            <source>The node at {0} accepts the gossip key but responds in plaintext. Encryption is only partly enabled.</source>
+            <translation>{0} 上的节点接受该 Gossip 密钥，但以明文响应。加密仅部分启用。</translation>
+        </message>
+        <message>
+            <source>Finish enabling encryption on the cluster, or connect without the key until then.</source>
+            <translation>请在集群上完成加密的启用，或在此之前不带密钥连接。</translation>
+        </message>
+        <message>
+            <source>The response from {0} was truncated after {1} bytes.</source>
+            <translation>来自 {0} 的响应在 {1} 字节后被截断。</translation>
+        </message>
+        <message>
+            <source>The response from {0} was truncated after {1} bytes: {2}.</source>
+            <translation>来自 {0} 的响应在 {1} 字节后被截断：{2}。</translation>
+        </message>
+        <message>
+            <source>Try again. If the problem persists, the node or a device on the network path is truncating large responses.</source>
+            <translation>请重试。如果问题持续存在，说明该节点或网络路径上的设备会截断较大的响应。</translation>
+        </message>
+        <message>
+            <source>The service at {0} is not a memberlist node. It responded with {1}.</source>
+            <translation>{0} 上的服务不是 memberlist 节点，其响应为 {1}。</translation>
+        </message>
+        <message>
+            <source>The service at {0} is not a memberlist node.</source>
+            <translation>{0} 上的服务不是 memberlist 节点。</translation>
+        </message>
+        <message>
+            <source>{0} closes every TCP connection without a response. It may be a proxy with no backend or a different service.</source>
+            <translation>{0} 不作响应就关闭所有 TCP 连接。可能是没有后端的代理服务器，或是其他服务。</translation>
+        </message>
+        <message>
+            <source>{0} and {1} advertise each other&apos;s address. {0} responds at {2}.</source>
+            <translation>{0} 与 {1} 通告了对方的地址。在 {2} 响应的是 {0}。</translation>
+        </message>
+        <message>
+            <source>Swap the advertise addresses of {0} and {1}.</source>
+            <translation>请对调 {0} 与 {1} 的通告地址。</translation>
+        </message>
+        <message>
+            <source>{0} responds at {1}, but the cluster lists {2} at that address.</source>
+            <translation>在 {1} 响应的是 {0}，但集群在该地址列出的是 {2}。</translation>
+        </message>
+        <message>
+            <source>Check the advertise addresses of {0} and {1}.</source>
+            <translation>请检查 {0} 与 {1} 的通告地址。</translation>
+        </message>
+        <message>
+            <source>The node at {0} is not {1}.</source>
+            <translation>{0} 上的节点不是 {1}。</translation>
+        </message>
+        <message>
+            <source>The node at {0} is {2}, not {1}.</source>
+            <translation>{0} 上的节点是 {2}，而不是 {1}。</translation>
+        </message>
+        <message>
+            <source>Check the current address of {0}. This address was reassigned, or the node was renamed.</source>
+            <translation>请查明 {0} 当前的地址。此地址已被重新分配，或该节点已改名。</translation>
+        </message>
+        <message>
+            <source>{0} and {1} share the address {2} and respond alternately.</source>
+            <translation>{0} 与 {1} 共用地址 {2}，并交替响应。</translation>
+        </message>
+        <message>
+            <source>Assign different addresses to {0} and {1}.</source>
+            <translation>请为 {0} 和 {1} 分配不同的地址。</translation>
+        </message>
+        <message>
+            <source>{0} is a load balancer. Each connection reaches a different node.</source>
+            <translation>{0} 是负载均衡器，每次连接都会到达不同的节点。</translation>
+        </message>
+        <message>
+            <source>Use this address only as a seed. To inspect a specific node, connect to that node&apos;s address.</source>
+            <translation>请仅将此地址用作种子。如需检查特定节点，请连接该节点自身的地址。</translation>
+        </message>
+        <message>
+            <source>No protocol version is supported by all nodes: {0}.</source>
+            <translation>没有所有节点都支持的协议版本：{0}。</translation>
+        </message>
+        <message>
+            <source>Compare the protocol versions in the member list. Joins and push/pull syncs fail until the versions are compatible.</source>
+            <translation>请比较成员表中的协议版本。在版本兼容之前，加入和推拉同步都会失败。</translation>
+        </message>
+        <message>
+            <source>Upgrade or restart the incompatible node. Until then, all joins and push/pull syncs fail.</source>
+            <translation>请升级或重启不兼容的节点。在此之前，所有加入和推拉同步都会失败。</translation>
+        </message>
+        <message>
+            <source>Cannot join the cluster at {0}: the local node {1}.</source>
+            <translation>无法加入 {0} 上的集群：本地节点{1}。</translation>
+        </message>
+        <message>
+            <source>Select the application that the cluster runs, or use &quot;auto&quot; to detect it.</source>
+            <translation>请选择该集群运行的应用，或使用“auto”自动检测。</translation>
+        </message>
+        <message>
+            <source>The node at {0} responds over TCP but not over UDP.</source>
+            <translation>{0} 上的节点通过 TCP 响应，但 UDP 无响应。</translation>
+        </message>
+        <message>
+            <source>The node at {0} responds over TCP but not over UDP ({1}).</source>
+            <translation>{0} 上的节点通过 TCP 响应，但 UDP 无响应（{1}）。</translation>
+        </message>
+        <message>
+            <source>Allow UDP on the same port in both directions. This result is expected with a TCP port forward, where polling works but pings do not.</source>
+            <translation>请在同一端口双向放行 UDP。使用 TCP 端口转发时这属于正常现象：轮询可用，但 ping 不可用。</translation>
+        </message>
+        <message>
+            <source>The node at {0} responds over TCP and UDP and lists {1}.</source>
+            <translation>{0} 上的节点可通过 TCP 和 UDP 响应，并列出了 {1}。</translation>
+        </message>
+        <message>
+            <source>{0} at {1} responds over TCP and UDP and lists {2}.</source>
+            <translation>{1} 上的 {0} 可通过 TCP 和 UDP 响应，并列出了 {2}。</translation>
+        </message>
+        <message>
+            <source>No action is needed.</source>
+            <translation>无需处理。</translation>
         </message>
         <message numerus="yes">
-            <source>{0}, and so do {1}</source>
+            <source>Incompatible protocol versions: each of {0} {1}.</source>
             <translation>
-                <numerusform>{0}，{1} 也是如此</numerusform>
+                <numerusform>协议版本不兼容：{0} {1}。</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>{0} is forgotten by {1} of {2}; {3} still list it as gone</source>
+            <source>{0} nodes</source>
             <translation>
-                <numerusform>{2}中有 {1} 个已忘记 {0}；{3} 仍将其列为已不在</numerusform>
+                <numerusform>{0} 个节点</numerusform>
             </translation>
+        </message>
+        <message>
+            <source>Inbound UDP to this host was not tested.</source>
+            <translation>未测试本机的入站 UDP。</translation>
+        </message>
+        <message>
+            <source>The node can ping this host, as required for joining.</source>
+            <translation>该节点能 ping 通本机，满足加入条件。</translation>
+        </message>
+        <message>
+            <source>The node cannot ping this host because of NAT or a firewall. If Swimscope joined, peers would constantly suspect it. Use Observe mode instead.</source>
+            <translation>由于 NAT 或防火墙，该节点无法 ping 通本机。如果 Swimscope 加入，会不断被其他节点怀疑。请改用观察模式。</translation>
+        </message>
+        <message>
+            <source>{0} Use Observe mode instead.</source>
+            <translation>{0}请改用观察模式。</translation>
+        </message>
+        <message>
+            <source>Allow inbound UDP before joining.</source>
+            <translation>加入前请先放行入站 UDP。</translation>
         </message>
         <message>
             <source>{0} ({1})</source>
             <translation>{0}（{1}）</translation>
         </message>
         <message>
-            <source>dead</source>
-            <translation>失效</translation>
+            <source>{0} (encrypted)</source>
+            <translation>{0}（加密）</translation>
+        </message>
+        <message>
+            <source>{0} (plaintext)</source>
+            <translation>{0}（明文）</translation>
+        </message>
+        <message>
+            <source>push/pull</source>
+            <translation>推拉同步</translation>
+        </message>
+        <message>
+            <source>push/pull with label {0}</source>
+            <translation>带标签（label）{0} 的推拉同步</translation>
+        </message>
+        <message>
+            <source>push/pull (encrypted with key {0} of {1})</source>
+            <translation>推拉同步（使用 {1} 个密钥中的第 {0} 个加密）</translation>
+        </message>
+        <message>
+            <source>push/pull without a label</source>
+            <translation>不带标签（label）的推拉同步</translation>
+        </message>
+        <message>
+            <source>label sent in two parts</source>
+            <translation>分两段发送标签（label）</translation>
+        </message>
+        <message>
+            <source>push/pull over the dskit transport (prefix 0x02)</source>
+            <translation>通过 dskit 传输的推拉同步（前缀 0x02）</translation>
+        </message>
+        <message>
+            <source>TLS ClientHello</source>
+            <translation>TLS ClientHello</translation>
+        </message>
+        <message>
+            <source>ping for any node</source>
+            <translation>ping 任意节点</translation>
+        </message>
+        <message>
+            <source>ping for {0}</source>
+            <translation>ping {0}</translation>
+        </message>
+        <message>
+            <source>connection failed ({0})</source>
+            <translation>连接失败（{0}）</translation>
+        </message>
+        <message>
+            <source>connected, no response within {0}</source>
+            <translation>已连接，{0}内无响应</translation>
+        </message>
+        <message>
+            <source>connection closed without a response</source>
+            <translation>连接被关闭，未返回响应</translation>
+        </message>
+        <message>
+            <source>connection closed after the full label was sent</source>
+            <translation>标签（label）发送完毕后连接被关闭</translation>
+        </message>
+        <message>
+            <source>received {0} bytes in {1}, starting with {2}</source>
+            <translation>{1}内收到 {0} 字节，开头为 {2}</translation>
+        </message>
+        <message>
+            <source>ack received in {0}</source>
+            <translation>{0}内收到应答</translation>
+        </message>
+        <message>
+            <source>no ack, {0} sent</source>
+            <translation>无应答，已发送 {0} 次</translation>
+        </message>
+        <message>
+            <source>UDP ping for {0}: {1}</source>
+            <translation>UDP ping {0}：{1}</translation>
+        </message>
+        <message>
+            <source>DNS lookup of {0}: {1}</source>
+            <translation>DNS 查询 {0}：{1}</translation>
+        </message>
+        <message>
+            <source>TCP {0}, {1}: {2}</source>
+            <translation>TCP {0}，{1}：{2}</translation>
+        </message>
+        <message>
+            <source>any node</source>
+            <translation>任意节点</translation>
+        </message>
+        <message>
+            <source>UDP reverse probe to {0}: ping received in {1}</source>
+            <translation>到 {0} 的 UDP 反向探测：{1}内收到 ping</translation>
+        </message>
+        <message>
+            <source>UDP reverse probe to {0}: no ping received, {1} requested</source>
+            <translation>到 {0} 的 UDP 反向探测：未收到 ping，已请求 {1} 次</translation>
+        </message>
+        <message>
+            <source>Member list: {0}, none at this address</source>
+            <translation>成员表：{0}，均不在此地址</translation>
+        </message>
+        <message>
+            <source>Member list: {0}, including {1} at this address</source>
+            <translation>成员表：{0}，其中 {1} 位于此地址</translation>
+        </message>
+        <message>
+            <source>alive</source>
+            <translation>存活</translation>
         </message>
         <message>
             <source>suspect</source>
             <translation>可疑</translation>
         </message>
         <message>
+            <source>dead</source>
+            <translation>失效</translation>
+        </message>
+        <message>
             <source>left</source>
             <translation>已离开</translation>
+        </message>
+        <message>
+            <source>unknown</source>
+            <translation>未知</translation>
+        </message>
+        <message>
+            <source>Reported as {1} by {0} at incarnation {2}</source>
+            <translation>{0} 报告其状态为{1}（incarnation {2}）</translation>
+        </message>
+        <message>
+            <source>{0}: {1}</source>
+            <translation>{0}：{1}</translation>
+        </message>
+        <message>
+            <source>Network partition: {0} groups ({1} nodes)</source>
+            <translation>网络分区：{0} 组（{1} 个节点）</translation>
+        </message>
+        <message>
+            <source>{0} nodes down: {1}</source>
+            <translation>{0} 个节点宕机：{1}</translation>
+        </message>
+        <message>
+            <source>No nodes discovered yet</source>
+            <translation>尚未发现节点</translation>
+        </message>
+        <message>
+            <source>{0} of {1} responding, no response from {2}</source>
+            <translation>{1}中有 {0} 个响应，{2} 无响应</translation>
+        </message>
+        <message>
+            <source>{0} discovered, none polled yet</source>
+            <translation>已发现 {0}，均尚未轮询</translation>
+        </message>
+        <message>
+            <source>{0} of {1} polled, no issues found so far</source>
+            <translation>{1}中已轮询 {0} 个，目前未发现问题</translation>
+        </message>
+        <message>
+            <source>Cannot poll {0}</source>
+            <translation>无法轮询 {0}</translation>
+        </message>
+        <message>
+            <source>{0}, cannot poll {1}</source>
+            <translation>{0}，无法轮询 {1}</translation>
+        </message>
+        <message>
+            <source>Healthy: 1 node alive</source>
+            <translation>健康：1 个节点存活</translation>
+        </message>
+        <message>
+            <source>Healthy: all {0} nodes alive, views consistent</source>
+            <translation>健康：{0} 个节点全部存活，视图一致</translation>
+        </message>
+        <message>
+            <source>Healthy: all {0} nodes alive</source>
+            <translation>健康：{0} 个节点全部存活</translation>
+        </message>
+        <message>
+            <source>Acknowledged: {0}</source>
+            <translation>已确认：{0}</translation>
+        </message>
+        <message>
+            <source>Connection lost: no node is responding, showing stale data</source>
+            <translation>连接中断：所有节点均无响应，显示的数据已过时</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} (and {1} more findings)</source>
+            <translation>
+                <numerusform>{0}（另有 {1} 项诊断）</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} nodes responding</source>
+            <translation>
+                <numerusform>{0} 个节点有响应</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} (Swimscope nodes {1} exited without leaving)</source>
+            <translation>
+                <numerusform>{0}（Swimscope 节点 {1} 未离开集群即退出）</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>{0} advertises {1} but responds at {2}</source>
+            <translation>{0} 通告的地址是 {1}，却在 {2} 响应</translation>
+        </message>
+        <message>
+            <source>Swapped advertise addresses: {0} and {1}</source>
+            <translation>通告地址互换：{0} 与 {1}</translation>
+        </message>
+        <message>
+            <source>{0} responds at {1}, which is advertised by {2}</source>
+            <translation>{0} 在 {1} 响应，而该地址由 {2} 通告</translation>
+        </message>
+        <message>
+            <source>Set each node&apos;s advertise address to the address of its own host.</source>
+            <translation>请将每个节点的通告地址设为其所在主机的地址。</translation>
+        </message>
+        <message>
+            <source>Duplicate address: {2} is used by {0} hosts ({1})</source>
+            <translation>地址重复：{2} 被 {0} 台主机使用（{1}）</translation>
+        </message>
+        <message>
+            <source>Assign a unique address to each host. Do not remove the nodes, because they are still running.</source>
+            <translation>请为每台主机分配唯一的地址。这些节点仍在运行，请勿移除。</translation>
+        </message>
+        <message>
+            <source>Node down: {0} (connection refused at {1})</source>
+            <translation>节点宕机：{0}（{1} 拒绝连接）</translation>
+        </message>
+        <message>
+            <source>Node down: {0} (or unreachable from its peers and this host)</source>
+            <translation>节点宕机：{0}（或其他节点与本机均无法访问它）</translation>
+        </message>
+        <message>
+            <source>Node down: {0} (reported by peers, address unknown, not verified)</source>
+            <translation>节点宕机：{0}（由其他节点报告，地址未知，未经验证）</translation>
+        </message>
+        <message>
+            <source>Node down: {0} (reported by peers)</source>
+            <translation>节点宕机：{0}（由其他节点报告）</translation>
+        </message>
+        <message>
+            <source>Restart {0} unless it is already starting. Do not remove it yet, because some nodes still list it as alive or suspect.</source>
+            <translation>如果 {0} 尚未开始启动，请将其重启。仍有节点将其列为存活或可疑，暂时不要移除。</translation>
+        </message>
+        <message>
+            <source>Check that the host of {0} is up and reachable. A missing response does not prove that the node is down.</source>
+            <translation>请检查 {0} 所在主机是否正在运行且可访问。仅凭没有响应不能证明节点已宕机。</translation>
+        </message>
+        <message>
+            <source>Restart {0}. If it is permanently gone, no action is needed because the cluster reaps it automatically.</source>
+            <translation>请重启 {0}。如果它已永久下线，则无需处理，集群会自动将其清除。</translation>
+        </message>
+        <message>
+            <source>Restart {0}. If it is permanently gone, run: {1}</source>
+            <translation>请重启 {0}。如果它已永久下线，请运行：{1}</translation>
+        </message>
+        <message>
+            <source>Stale entry from an earlier Swimscope session: {0}</source>
+            <translation>先前 Swimscope 会话遗留的条目：{0}</translation>
+        </message>
+        <message>
+            <source>The node ran on this host at {0} and exited when no peer could receive its leave message, so peers report it as failed</source>
+            <translation>该节点曾在本机的 {0} 上运行，退出时没有节点能收到其离开消息，因此被报告为故障</translation>
+        </message>
+        <message>
+            <source>Join once as {0} so that the node can leave gracefully, or wait for the cluster to reap the entry.</source>
+            <translation>请以 {0} 的名称加入一次，使该节点正常离开，或等待集群清除该条目。</translation>
+        </message>
+        <message>
+            <source>Join once as {0} so that the node can leave gracefully, or remove the entry by running: {1}</source>
+            <translation>请以 {0} 的名称加入一次，使该节点正常离开，或运行以下命令移除该条目：{1}</translation>
+        </message>
+        <message>
+            <source>Connectivity failure: some nodes cannot reach each other</source>
+            <translation>连通性故障：部分节点之间无法互通</translation>
+        </message>
+        <message>
+            <source>These nodes respond to Swimscope but are repeatedly suspected by their peers: {0}</source>
+            <translation>以下节点能响应 Swimscope，却反复被其他节点怀疑：{0}</translation>
+        </message>
+        <message>
+            <source>Measure connectivity to find the broken links. Do not remove any nodes.</source>
+            <translation>请测量连通性以找出中断的链路。请勿移除任何节点。</translation>
+        </message>
+        <message>
+            <source>False suspicions: {0} has suspected {1}</source>
+            <translation>误判：{0} 已怀疑 {1}</translation>
+        </message>
+        <message>
+            <source>False suspicion: {0} suspects {1} (still responding)</source>
+            <translation>误判：{0} 怀疑仍有响应的 {1}</translation>
+        </message>
+        <message>
+            <source>This node raised {0} of {1}</source>
+            <translation>{1}中有 {0} 次由该节点发起</translation>
+        </message>
+        <message>
+            <source>Suspected nodes: {0}</source>
+            <translation>被怀疑的节点：{0}</translation>
+        </message>
+        <message>
+            <source>Check {0} for CPU overload, a full receive buffer or network problems. Any of these can make it suspect healthy peers.</source>
+            <translation>请检查 {0} 是否存在 CPU 过载、接收缓冲区已满或网络问题。这些情况都可能使它怀疑健康的节点。</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} live nodes</source>
+            <translation>
+                <numerusform>{0} 个存活节点</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} false suspicions</source>
+            <translation>
+                <numerusform>{0} 次错误怀疑</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>These nodes responded alternately at the same address</source>
+            <translation>这些节点在同一地址交替响应</translation>
+        </message>
+        <message>
+            <source>Load balancer: {0} routes to {1}</source>
+            <translation>负载均衡器：{0} 转发至 {1}</translation>
+        </message>
+        <message>
+            <source>Connect to each node at its own address to be sure which node responds. This address is a load balancer or a DNS name for several hosts.</source>
+            <translation>请通过各节点自身的地址连接，以确定响应的是哪个节点。此地址是负载均衡器，或对应多台主机的 DNS 名称。</translation>
+        </message>
+        <message>
+            <source>Duplicate node name: {0} at {1}</source>
+            <translation>节点名称重复：{0} 位于 {1}</translation>
+        </message>
+        <message>
+            <source>A separate process responds with this name at each address and advertises that address</source>
+            <translation>每个地址上都有一个独立进程以此名称响应，并通告该地址</translation>
+        </message>
+        <message>
+            <source>Set a unique node name for each process.</source>
+            <translation>请为每个进程设置唯一的节点名称。</translation>
+        </message>
+        <message>
+            <source>Port forward or load balancer: {0}</source>
+            <translation>端口转发或负载均衡器：{0}</translation>
+        </message>
+        <message>
+            <source>{0} responds at {1} but advertises {2}</source>
+            <translation>{0} 在 {1} 响应，但通告的地址是 {2}</translation>
+        </message>
+        <message>
+            <source>Connect to each node at its own address to be sure which node responds.</source>
+            <translation>请通过各节点自身的地址连接，以确定响应的是哪个节点。</translation>
+        </message>
+        <message>
+            <source>Crash loop: process at {0} (new name on each restart)</source>
+            <translation>崩溃循环：{0} 上的进程（每次重启都使用新名称）</translation>
+        </message>
+        <message>
+            <source>Earlier names at this address that no longer respond: {0}</source>
+            <translation>此地址上已不再响应的旧名称：{0}</translation>
+        </message>
+        <message>
+            <source>Check the log of the process at {0}, and set a stable node name.</source>
+            <translation>请检查 {0} 上该进程的日志，并设置固定的节点名称。</translation>
+        </message>
+        <message>
+            <source>Shared address: {0} are listed at {1}</source>
+            <translation>地址相同：{0} 均列在 {1}</translation>
+        </message>
+        <message>
+            <source>Wait for the cluster to reap the name that no longer responds. The node was probably renamed.</source>
+            <translation>请等待集群清除不再响应的名称。该节点很可能已改名。</translation>
+        </message>
+        <message>
+            <source>Node restarted with a new name: {1} (was {0})</source>
+            <translation>节点以新名称重启：{1}（原为 {0}）</translation>
+        </message>
+        <message>
+            <source>{0} now responds at {1}</source>
+            <translation>现在在 {1} 响应的是 {0}</translation>
+        </message>
+        <message>
+            <source>No action is needed. The cluster reaps the old name automatically.</source>
+            <translation>无需处理。集群会自动清除旧名称。</translation>
+        </message>
+        <message>
+            <source>Two clusters merged ({0} + {1} nodes)</source>
+            <translation>两个集群已合并（{0} + {1} 个节点）</translation>
+        </message>
+        <message>
+            <source>Two clusters probably merged ({0} + {1} nodes)</source>
+            <translation>两个集群可能已合并（{0} + {1} 个节点）</translation>
+        </message>
+        <message>
+            <source>Existing nodes: {0}</source>
+            <translation>原有节点：{0}</translation>
+        </message>
+        <message>
+            <source>New nodes: {0}</source>
+            <translation>新节点：{0}</translation>
+        </message>
+        <message>
+            <source>The address {0} belonged to {1} and is now used by {2}</source>
+            <translation>地址 {0} 原属于 {1}，现由 {2} 使用</translation>
+        </message>
+        <message>
+            <source>Check whether all these nodes belong in one cluster. If they do not, set a separate label or gossip key for each cluster.</source>
+            <translation>请检查这些节点是否都应属于同一个集群。如果不是，请为每个集群设置各自的标签（label）或 Gossip 密钥。</translation>
+        </message>
+        <message>
+            <source>Node left but is still running: {0}</source>
+            <translation>节点已离开但仍在运行：{0}</translation>
+        </message>
+        <message>
+            <source>The node responds to Swimscope and reports its own state as left</source>
+            <translation>该节点能响应 Swimscope，并报告自身状态为已离开</translation>
+        </message>
+        <message>
+            <source>Rejoin {0} to the cluster, or stop its process.</source>
+            <translation>请让 {0} 重新加入集群，或停止其进程。</translation>
+        </message>
+        <message>
+            <source>{0} nodes joined at once (scale-up or cluster merge)</source>
+            <translation>{0} 个节点同时加入（扩容或集群合并）</translation>
+        </message>
+        <message>
+            <source>Check whether these joins were intended. If not, set a separate label or gossip key for each cluster.</source>
+            <translation>请确认这些加入是否符合预期。如果不是，请为每个集群设置各自的标签（label）或 Gossip 密钥。</translation>
+        </message>
+        <message>
+            <source>Similar node names: {0}</source>
+            <translation>节点名称相似：{0}</translation>
+        </message>
+        <message>
+            <source>The names differ only in case, whitespace or invisible characters</source>
+            <translation>这些名称仅在大小写、空白或不可见字符上有差别</translation>
+        </message>
+        <message>
+            <source>Check whether these are separate nodes. If they are, set distinct names, because DNS and Consul ignore case.</source>
+            <translation>请检查它们是否为不同的节点。如果是，请设置可区分的名称，因为 DNS 和 Consul 不区分大小写。</translation>
+        </message>
+        <message>
+            <source>Duplicate node ID: {0}</source>
+            <translation>节点 ID 重复：{0}</translation>
+        </message>
+        <message>
+            <source>Node ID: {0}</source>
+            <translation>节点 ID：{0}</translation>
+        </message>
+        <message>
+            <source>Check whether these are separate agents that were started from a copied image or data directory. A renamed agent also keeps its ID. Do not delete the ID of a server: it is the server&apos;s Raft identity.</source>
+            <translation>请检查它们是否为从复制的镜像或数据目录启动的不同 agent。改名后的 agent 也会保留其 ID。不要删除服务器的 ID：它是该服务器的 Raft 身份。</translation>
+        </message>
+        <message>
+            <source>Firewall on this host blocks traffic to {0}</source>
+            <translation>本机防火墙阻止了发往 {0} 的流量</translation>
+        </message>
+        <message>
+            <source>The operating system rejected outbound traffic: {0}</source>
+            <translation>操作系统拒绝了出站流量：{0}</translation>
+        </message>
+        <message>
+            <source>Allow outbound TCP and UDP to the gossip port in the firewall on this host. This is not a problem in the cluster.</source>
+            <translation>请在本机防火墙中放行发往 Gossip 端口的出站 TCP 和 UDP 流量。这不是集群的问题。</translation>
+        </message>
+        <message>
+            <source>Wrong gossip key: cannot decrypt responses from the cluster</source>
+            <translation>Gossip 密钥错误：无法解密集群的响应</translation>
+        </message>
+        <message>
+            <source>Enter the current gossip key, because the cluster&apos;s key has changed. The data shown is from the last response that could be decrypted.</source>
+            <translation>集群的密钥已更换，请输入当前的 Gossip 密钥。显示的数据来自最后一次成功解密的响应。</translation>
+        </message>
+        <message>
+            <source>Connection lost: this host has no network</source>
+            <translation>连接中断：本机没有网络</translation>
+        </message>
+        <message>
+            <source>Connection lost: this host is probably cut off from the cluster</source>
+            <translation>连接中断：本机可能已与集群断开</translation>
+        </message>
+        <message>
+            <source>Check the network, VPN and firewall of this host first. The data shown is from the last response.</source>
+            <translation>请先检查本机的网络、VPN 和防火墙。显示的数据来自最后一次响应。</translation>
+        </message>
+        <message>
+            <source>UDP blocked between this host and the cluster</source>
+            <translation>本机与集群之间的 UDP 被阻断</translation>
+        </message>
+        <message>
+            <source>Nodes respond over TCP, but UDP pings between them and this host are lost</source>
+            <translation>节点可通过 TCP 响应，但它们与本机之间的 UDP ping 均丢失</translation>
+        </message>
+        <message>
+            <source>Allow UDP on the gossip port between this host and the cluster, in both directions.</source>
+            <translation>请在本机与集群之间双向放行 Gossip 端口的 UDP。</translation>
+        </message>
+        <message>
+            <source>UDP pings to {0} get no response</source>
+            <translation>发往 {0} 的 UDP ping 均无响应</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} nodes respond with an unknown key</source>
+            <translation>
+                <numerusform>{0} 个节点使用未知密钥响应</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Polled {0} nodes with no response</source>
+            <translation>
+                <numerusform>已轮询 {0} 个节点，均无响应</numerusform>
+            </translation>
         </message>
         <message>
             <source>not listed</source>
@@ -241,76 +1205,498 @@
             <source>still alive</source>
             <translation>仍存活</translation>
         </message>
+        <message>
+            <source>Check the network between the groups. If they belong in one cluster and stay apart after the repair, join one node of each group to another group. Do not join separate clusters or Consul&apos;s LAN and WAN pools.</source>
+            <translation>请检查各组之间的网络。如果它们属于同一个集群且修复后仍未合并，请让每组的一个节点加入另一组。不要让不同的集群或 Consul 的 LAN 池与 WAN 池互相加入。</translation>
+        </message>
+        <message>
+            <source>Separate clusters: {0} clusters with no nodes in common</source>
+            <translation>相互独立的集群：{0} 个集群没有共同节点</translation>
+        </message>
+        <message>
+            <source>Connect to each cluster separately.</source>
+            <translation>请分别连接每个集群。</translation>
+        </message>
+        <message>
+            <source>Node isolated: {0} (cut off from {1})</source>
+            <translation>节点被隔离：{0}（与{1}断开）</translation>
+        </message>
+        <message>
+            <source>{0} and its peers all respond to Swimscope but do not report each other as alive</source>
+            <translation>{0} 与其他节点都能响应 Swimscope，但互不报告对方存活</translation>
+        </message>
+        <message>
+            <source>Node isolated: {0} (not reported as alive by {1} of {2} nodes)</source>
+            <translation>节点被隔离：{0}（{2} 个节点中有 {1} 个未报告其存活）</translation>
+        </message>
+        <message>
+            <source>{0} is running and responds to Swimscope</source>
+            <translation>{0} 正在运行，并能响应 Swimscope</translation>
+        </message>
+        <message>
+            <source>Check the network between {0} and its peers, starting with UDP. Do not remove the node, because it is still running.</source>
+            <translation>请检查 {0} 与其他节点之间的网络，先从 UDP 查起。该节点仍在运行，请勿移除。</translation>
+        </message>
+        <message>
+            <source>Network partition forming: most nodes suspect {0}</source>
+            <translation>网络分区正在形成：多数节点怀疑 {0}</translation>
+        </message>
+        <message>
+            <source>The suspected nodes still respond to Swimscope</source>
+            <translation>被怀疑的节点仍能响应 Swimscope</translation>
+        </message>
+        <message>
+            <source>Partition or outage: {0} became unreachable together</source>
+            <translation>网络分区或宕机：{0} 同时变得不可达</translation>
+        </message>
+        <message>
+            <source>Partition or outage: {0} were marked dead together</source>
+            <translation>网络分区或宕机：{0} 同时被标记为失效</translation>
+        </message>
+        <message>
+            <source>These nodes are unreachable from their peers and from this host, and none of their hosts refused the connection</source>
+            <translation>其他节点和本机都无法访问这些节点，且它们的主机均未拒绝连接</translation>
+        </message>
+        <message>
+            <source>These nodes have not been polled directly (poll the cluster to check them)</source>
+            <translation>尚未直接轮询这些节点（可轮询集群进行确认）</translation>
+        </message>
+        <message>
+            <source>These nodes were not polled because their addresses are unknown (agents may still have the last addresses)</source>
+            <translation>这些节点的地址未知，因此未被轮询（agent 可能仍保存着其最后的地址）</translation>
+        </message>
+        <message>
+            <source>Check whether these nodes are running. If not, restart them. If they are, check routing and firewalls between them and the rest of the cluster.</source>
+            <translation>请检查这些节点是否正在运行。如果没有，请将其重启；如果正在运行，请检查它们与集群其余节点之间的路由和防火墙。</translation>
+        </message>
         <message numerus="yes">
-            <source>{0} other observers</source>
+            <source>{0} report the nodes outside their group as {1}</source>
             <translation>
-                <numerusform>其他 {0} 个观察者</numerusform>
+                <numerusform>{0} 报告的组外节点状态：{1}</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} other nodes</source>
+            <translation>
+                <numerusform>其他 {0} 个节点</numerusform>
             </translation>
         </message>
         <message>
-            <source>{0} reaches none of {1}, and none of them reaches it</source>
-            <translation>{0} 与 {1}之间双向均不可达</translation>
+            <source>Check the node&apos;s host and log now, unless this is a planned restart. The node will be reported as dead if it does not return within seconds.</source>
+            <translation>如果这不是计划内的重启，请立即检查该节点的主机和日志。若数秒内未恢复，该节点将被报告为失效。</translation>
         </message>
         <message>
-            <source>every pair was asked, and no answer came</source>
-            <translation>每一对都测试过，均无应答</translation>
+            <source>Check the host and log of {0}, unless this is a planned restart. A node is reported as dead if it stays down twice as long as the earlier restarts took.</source>
+            <translation>如果这不是计划内的重启，请检查 {0} 的主机和日志。节点停机时间达到先前重启耗时的两倍时，将被报告为失效。</translation>
         </message>
         <message>
-            <source>Look at the network of {0}, UDP first.</source>
-            <translation>请检查 {0} 的网络，先查 UDP。</translation>
+            <source>{0} stopped responding (crash or restart)</source>
+            <translation>{0} 停止响应（崩溃或重启）</translation>
         </message>
         <message>
-            <source>{0}; it could before</source>
-            <translation>{0}；此前是通的</translation>
+            <source>Rolling restart: {0} completed, waiting for {1}</source>
+            <translation>滚动重启：已完成 {0} 个，正在等待 {1}</translation>
         </message>
         <message>
-            <source>{0} was asked to ping {1} and got no answer, {2} rounds in a row</source>
-            <translation>请 {0} ping {1}，连续 {2} 轮均无应答</translation>
+            <source>Crash loop: {0}</source>
+            <translation>崩溃循环：{0}</translation>
         </message>
         <message>
-            <source>{0} was asked to ping {1} and got no answer</source>
-            <translation>请 {0} ping {1}，没有应答</translation>
+            <source>The node&apos;s port closed and reopened {0} times in 10 minutes</source>
+            <translation>该节点的端口在 10 分钟内关闭并重新打开了 {0} 次</translation>
         </message>
         <message>
-            <source>packets of {0} do not arrive at {1}; packets of {1} arrive at {0}</source>
-            <translation>{0} 的数据包到不了 {1}；{1} 的数据包能到达 {0}</translation>
+            <source>Check the log of {0} for errors before each exit.</source>
+            <translation>请检查 {0} 每次退出前的日志。</translation>
         </message>
         <message>
-            <source>each direction was tried alone; neither gets an answer, because an answer takes both</source>
-            <translation>已分别测试每个方向；两边都得不到应答，因为应答需要双向畅通</translation>
+            <source>Node flapping: {0} (repeatedly suspected, refutes each time)</source>
+            <translation>节点状态抖动：{0}（反复被怀疑，每次都予以反驳）</translation>
         </message>
         <message>
-            <source>Look for a firewall or route on the way from {0} to {1}: members with one-way links accuse each other by turns.</source>
-            <translation>请检查从 {0} 到 {1} 途中的防火墙或路由：链路单向不通的成员会轮流指控对方。</translation>
+            <source>Measure connectivity for {0}. The node is losing packets or is too overloaded to respond in time.</source>
+            <translation>请测量 {0} 的连通性。该节点存在丢包，或因过载而无法及时响应。</translation>
         </message>
         <message>
-            <source>{0} cannot reach {1}, {1} reaches {0}</source>
-            <translation>{0} 无法到达 {1}，而 {1} 能到达 {0}</translation>
-        </message>
-        <message>
-            <source>{0} was asked to ping {1}, and got an answer</source>
-            <translation>请 {0} ping {1}，得到了应答</translation>
-        </message>
-        <message>
-            <source>Look for a firewall between them that lets in only answers: what {0} begins is dropped, what {1} begins passes.</source>
-            <translation>请检查两者之间是否有只放行应答的防火墙：{0} 发起的被丢弃，{1} 发起的可以通过。</translation>
-        </message>
-        <message>
-            <source>{0} and {1} do not reach each other</source>
-            <translation>{0} 与 {1} 互不可达</translation>
-        </message>
-        <message>
-            <source>{0} cannot reach {1}; the way back is not measured yet</source>
-            <translation>{0} 无法到达 {1}；反方向尚未测量</translation>
-        </message>
-        <message>
-            <source>Look for a firewall or route between {0} and {1}; others carry their news, but each probe takes the long way.</source>
-            <translation>请检查 {0} 与 {1} 之间的防火墙或路由；消息可由其他成员转递，但每次探测都要绕行。</translation>
+            <source>Most recently suspected by {0}</source>
+            <translation>最近被 {0} 怀疑</translation>
         </message>
         <message numerus="yes">
-            <source>{0} {1} members</source>
+            <source>{0} nodes restarted: {1}</source>
             <translation>
-                <numerusform>{0} 个 {1} 成员</numerusform>
+                <numerusform>{0} 个节点已重启：{1}</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>{0} is marked dead by {1} of {2}</source>
+            <translation>{0} 被 {2}中的 {1} 个标记为失效</translation>
+        </message>
+        <message>
+            <source>{0} is marked as left by {1} of {2}</source>
+            <translation>{0} 被 {2}中的 {1} 个标记为已离开</translation>
+        </message>
+        <message>
+            <source>{0} is no longer listed by {1} of {2}</source>
+            <translation>{2}中有 {1} 个已不再列出 {0}</translation>
+        </message>
+        <message>
+            <source>The next push/pull with {0} will revive the entry, because no other node still has a record of the failure</source>
+            <translation>与 {0} 的下一次推拉同步会使该条目复活，因为其他节点均已没有其失效记录</translation>
+        </message>
+        <message>
+            <source>The next push/pull with {0} will revive the entry, because incarnation {1} is higher than {2}</source>
+            <translation>与 {0} 的下一次推拉同步会使该条目复活，因为 incarnation {1} 高于 {2}</translation>
+        </message>
+        <message>
+            <source>{0} can revive the entry only after the other nodes reap their dead entry (incarnation {1})</source>
+            <translation>只有在其他节点清除其失效条目（incarnation {1}）之后，{0} 才能使该条目复活</translation>
+        </message>
+        <message>
+            <source>Stale entry: {0} is still listed as alive by {1}</source>
+            <translation>过期条目：{0} 仍被 {1} 列为存活</translation>
+        </message>
+        <message>
+            <source>Check why {0} does not receive gossip. Removing {1} on other nodes has no lasting effect while any node lists it as alive.</source>
+            <translation>请检查 {0} 为何收不到 Gossip。只要还有节点将 {1} 列为存活，在其他节点上移除它就不会持久生效。</translation>
+        </message>
+        <message>
+            <source>Stale entry: {0} was reaped by {1} of {2} but not by {3}</source>
+            <translation>过期条目：{2}中有 {1} 个已清除 {0}，但 {3} 尚未清除</translation>
+        </message>
+        <message>
+            <source>Peers never adopt a dead entry, so this entry cannot spread</source>
+            <translation>其他节点不会采纳失效条目，因此该条目不会扩散</translation>
+        </message>
+        <message>
+            <source>No action is needed. A probe round that never completes may be delaying the reaping.</source>
+            <translation>无需处理。可能是某轮探测一直未完成，导致清除被推迟。</translation>
+        </message>
+        <message>
+            <source>Stale incarnation: {0} is running but is marked dead by {1}</source>
+            <translation>incarnation 过期：{0} 正在运行，却被 {1} 标记为失效</translation>
+        </message>
+        <message>
+            <source>The node is marked dead at incarnation {0} but is still at incarnation {1}, so it never received the suspicion</source>
+            <translation>该节点在 incarnation {0} 被标记为失效，而自身仍处于 incarnation {1}，说明它从未收到怀疑消息</translation>
+        </message>
+        <message>
+            <source>Restart {0} after its peers have reaped it, which takes about a minute. The node cannot refute because the incarnation is at its maximum.</source>
+            <translation>请在其他节点清除 {0} 之后（约一分钟）将其重启。incarnation 已达最大值，该节点无法反驳。</translation>
+        </message>
+        <message>
+            <source>Join {0} to {1}. The node will then receive its dead state and refute it.</source>
+            <translation>请让 {0} 加入 {1}。该节点随后会收到自己的失效状态并予以反驳。</translation>
+        </message>
+        <message>
+            <source>Name conflict: {0} is rejected at its new address {1}</source>
+            <translation>名称冲突：{0} 的新地址 {1} 被拒绝</translation>
+        </message>
+        <message>
+            <source>The name is still listed as dead at {0} by {1}</source>
+            <translation>仍有 {1}将该名称列在 {0}，状态为失效</translation>
+        </message>
+        <message>
+            <source>Wait about a minute for the peers to reap the old entry.</source>
+            <translation>请等待约一分钟，让其他节点清除旧条目。</translation>
+        </message>
+        <message>
+            <source>Add the gossip key that these nodes use. None of the configured keys decrypts their responses.</source>
+            <translation>请添加这些节点使用的 Gossip 密钥。已配置的密钥均无法解密其响应。</translation>
+        </message>
+        <message>
+            <source>Check whether the processes are still running or a firewall rejects this host. Connections are now refused by {0} of these nodes, which responded earlier. Peers need some time to detect a failure.</source>
+            <translation>请检查这些进程是否仍在运行，或是否有防火墙拒绝本机。其中 {0} 个节点此前有响应，现在拒绝连接。其他节点需要一段时间才能检测到故障。</translation>
+        </message>
+        <message>
+            <source>Check whether these addresses are reachable from this host. If not, run Swimscope on a cluster host or use a port forward to each node. The results do not include the member views of these nodes.</source>
+            <translation>请检查本机能否访问这些地址。如果不能，请在集群内的主机上运行 Swimscope，或为每个节点设置端口转发。当前结果不包含这些节点的成员视图。</translation>
+        </message>
+        <message>
+            <source>Cannot poll {0}: {1}</source>
+            <translation>无法轮询 {0}：{1}</translation>
+        </message>
+        <message>
+            <source>Check the network between the node and the peers that suspect it, starting with UDP. The node is running and responds to Swimscope.</source>
+            <translation>请检查该节点与怀疑它的节点之间的网络，先从 UDP 查起。该节点正在运行，并能响应 Swimscope。</translation>
+        </message>
+        <message>
+            <source>Check that {0} is running and not overloaded. It will be declared dead within seconds unless it refutes the suspicion.</source>
+            <translation>请检查 {0} 是否正在运行且未过载。如果它不反驳怀疑，数秒内就会被判定失效。</translation>
+        </message>
+        <message>
+            <source>Wait for a push/pull with a node that lists {0}. If the entry stays missing, check for failing push/pull syncs or an allowlist that rejects its address.</source>
+            <translation>请等待与列出 {0} 的节点进行推拉同步。如果该条目仍然缺失，请检查推拉同步是否失败，或允许列表是否拒绝了其地址。</translation>
+        </message>
+        <message>
+            <source>Check the network between this host and {0}, starting with UDP.</source>
+            <translation>请检查本机与 {0} 之间的网络，先从 UDP 查起。</translation>
+        </message>
+        <message>
+            <source>Check that {0} is running, and poll the cluster again to see which nodes report this state.</source>
+            <translation>请检查 {0} 是否正在运行，并重新轮询集群，查看哪些节点报告此状态。</translation>
+        </message>
+        <message>
+            <source>Incomplete member list: {0} does not list {1}</source>
+            <translation>成员表不完整：{0} 未列出 {1}</translation>
+        </message>
+        <message>
+            <source>Rejoin {0} to the cluster, and check whether its push/pull syncs fail. Other nodes report the missing nodes as alive.</source>
+            <translation>请让 {0} 重新加入集群，并检查其推拉同步是否失败。其他节点报告这些缺失的节点为存活。</translation>
+        </message>
+        <message>
+            <source>TCP unresponsive: {0} is probably out of file descriptors</source>
+            <translation>TCP 无响应：{0} 的文件描述符可能已耗尽</translation>
+        </message>
+        <message>
+            <source>The node responds to UDP pings but sends no data on TCP connections</source>
+            <translation>该节点响应 UDP ping，但在 TCP 连接上不发送任何数据</translation>
+        </message>
+        <message>
+            <source>Check the open files of {0} and their limit (ls /proc/PID/fd, /proc/PID/limits). If the limit is reached, look for a leak or raise the limit.</source>
+            <translation>请检查 {0} 打开的文件及其上限（ls /proc/PID/fd、/proc/PID/limits）。如果已达上限，请排查泄漏或提高上限。</translation>
+        </message>
+        <message>
+            <source>TCP blocked: {0} ({1})</source>
+            <translation>TCP 被阻断：{0}（{1}）</translation>
+        </message>
+        <message>
+            <source>The node responds to UDP pings, but TCP connections to it fail</source>
+            <translation>该节点响应 UDP ping，但无法与其建立 TCP 连接</translation>
+        </message>
+        <message>
+            <source>Allow TCP on the gossip port of {0}. Without TCP, peers cannot push/pull with the node, so missed gossip is never repaired.</source>
+            <translation>请放行 {0} 的 Gossip 端口的 TCP。否则其他节点无法与其推拉同步，遗漏的 Gossip 永远无法补齐。</translation>
+        </message>
+        <message>
+            <source>High UDP packet loss: {0}</source>
+            <translation>UDP 丢包率偏高：{0}</translation>
+        </message>
+        <message>
+            <source>Check the network interface, link and load of {0}. Packet loss causes peers to suspect the node intermittently.</source>
+            <translation>请检查 {0} 的网卡、链路和负载。丢包会导致其他节点间歇性地怀疑该节点。</translation>
+        </message>
+        <message>
+            <source>Node unresponsive: {0} (accepts TCP connections, no response)</source>
+            <translation>节点无响应：{0}（接受 TCP 连接，但不响应）</translation>
+        </message>
+        <message>
+            <source>The node responds to neither TCP requests nor UDP pings</source>
+            <translation>该节点对 TCP 请求和 UDP ping 均无响应</translation>
+        </message>
+        <message>
+            <source>TCP connections are accepted, but no data is received</source>
+            <translation>TCP 连接已被接受，但未收到任何数据</translation>
+        </message>
+        <message>
+            <source>Check whether the process of {0} is stopped, swapped out or blocked, or whether a proxy accepts its connections. Do not remove the node: it may still be running.</source>
+            <translation>请检查 {0} 的进程是否已暂停、被换出或阻塞，或者是否由代理接受了它的连接。不要移除该节点：它可能仍在运行。</translation>
+        </message>
+        <message>
+            <source>Gossip stalled: {0} (push/pull does not complete)</source>
+            <translation>Gossip 停滞：{0}（推拉同步无法完成）</translation>
+        </message>
+        <message>
+            <source>The node responds to TCP pings but not to other TCP requests</source>
+            <translation>该节点响应 TCP ping，但不响应其他 TCP 请求</translation>
+        </message>
+        <message>
+            <source>Check the log and a thread dump of {0} for a blocked event handler or delegate. A restart is needed only if the handler stays blocked.</source>
+            <translation>请检查 {0} 的日志和线程转储，确认是否有事件处理函数或委托被阻塞。只有在其持续阻塞时才需要重启。</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} recent pings from this host were lost</source>
+            <translation>
+                <numerusform>本机最近发出的 ping 丢失了 {0} 个</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Address conflict: {0} is listed at {1} and {2}</source>
+            <translation>地址冲突：{0} 同时列在 {1} 和 {2}</translation>
+        </message>
+        <message>
+            <source>Check whether a node is running at both addresses. If so, rename one of them. Otherwise, the node has moved and some peers still list its old address.</source>
+            <translation>请检查两个地址上是否都有节点在运行。如果是，请为其中一个改名；否则说明该节点已迁移，而部分节点仍列着其旧地址。</translation>
+        </message>
+        <message>
+            <source>NAT or wrong advertise address: {0}</source>
+            <translation>存在 NAT 或通告地址错误：{0}</translation>
+        </message>
+        <message>
+            <source>Check the advertise address of {0} and any NAT in front of it. New peers will try to reach the node at {1}.</source>
+            <translation>请检查 {0} 的通告地址及其前方的 NAT。新的节点会尝试通过 {1} 访问它。</translation>
+        </message>
+        <message>
+            <source>Loopback advertise address: {0} ({1})</source>
+            <translation>通告地址为回环地址：{0}（{1}）</translation>
+        </message>
+        <message>
+            <source>Invalid advertise address: {0} ({1})</source>
+            <translation>通告地址无效：{0}（{1}）</translation>
+        </message>
+        <message>
+            <source>Other nodes use routable addresses and cannot reach this address</source>
+            <translation>其他节点使用可路由的地址，无法访问此地址</translation>
+        </message>
+        <message>
+            <source>Set the advertise address of {0} to an address that its peers can reach.</source>
+            <translation>请将 {0} 的通告地址设为其他节点可以访问的地址。</translation>
+        </message>
+        <message>
+            <source>Unexpected node: {1} responds at the address of {0}</source>
+            <translation>节点不符：在 {0} 的地址上响应的是 {1}</translation>
+        </message>
+        <message>
+            <source>A ping from {0} had the sender name {1}</source>
+            <translation>来自 {0} 的 ping 的发送方名称为 {1}</translation>
+        </message>
+        <message>
+            <source>Check the advertise addresses of both nodes. The address was reassigned or is advertised by mistake.</source>
+            <translation>请检查这两个节点的通告地址。该地址已被重新分配，或被错误通告。</translation>
+        </message>
+        <message>
+            <source>{0} consecutive pings came from {1}, but the node advertises {2}</source>
+            <translation>连续 {0} 个 ping 来自 {1}，但该节点通告的地址是 {2}</translation>
+        </message>
+        <message>
+            <source>Check the node&apos;s advertise address and any NAT in front of it. Peers send their responses to the advertised address.</source>
+            <translation>请检查该节点的通告地址及其前方的 NAT。其他节点会将响应发往通告的地址。</translation>
+        </message>
+        <message>
+            <source>member lists</source>
+            <translation>成员表</translation>
+        </message>
+        <message>
+            <source>gossip from {0}</source>
+            <translation>来自 {0} 的 Gossip</translation>
+        </message>
+        <message>
+            <source>These agents store a later Lamport time for {0} than the node itself does</source>
+            <translation>这些 agent 记录的 {0} 的 Lamport 时间晚于该节点自身的记录</translation>
+        </message>
+        <message>
+            <source>Rejoin the cluster by running this command on {0}: {1}</source>
+            <translation>请在 {0} 上运行以下命令以重新加入集群：{1}</translation>
+        </message>
+        <message numerus="yes">
+            <source>Stale leave intent: {0} list running node {1} as leaving</source>
+            <translation>
+                <numerusform>过期的离开意图：{0} 将运行中的节点 {1} 列为正在离开</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>All pairs were probed, and every ping between the groups failed</source>
+            <translation>已探测所有节点对，组间的 ping 全部失败</translation>
+        </message>
+        <message>
+            <source>A node that reaches several groups relays gossip between them, which causes repeated mutual suspicions</source>
+            <translation>能访问多个组的节点会在组间转发 Gossip，导致各组反复互相怀疑</translation>
+        </message>
+        <message>
+            <source>Check routing and firewalls between the groups.</source>
+            <translation>请检查各组之间的路由和防火墙。</translation>
+        </message>
+        <message>
+            <source>Group {0}: {1}</source>
+            <translation>第 {0} 组：{1}</translation>
+        </message>
+        <message>
+            <source>Pings between this node and {0} peers fail, while its other links work</source>
+            <translation>该节点与 {0} 个节点之间的 ping 失败，其余链路正常</translation>
+        </message>
+        <message>
+            <source>Pings from {0} do not reach {1}</source>
+            <translation>{0}发出的 ping 均无法到达 {1}</translation>
+        </message>
+        <message>
+            <source>Node isolated: {0} (unreachable from {1})</source>
+            <translation>节点被隔离：{0}（{1}无法访问它）</translation>
+        </message>
+        <message>
+            <source>Node isolated: {0} (no connectivity to or from {1})</source>
+            <translation>节点被隔离：{0}（与 {1}双向均无连通性）</translation>
+        </message>
+        <message>
+            <source>Every indirect probe between this node and its peers failed</source>
+            <translation>该节点与其他节点之间的间接探测全部失败</translation>
+        </message>
+        <message>
+            <source>Check the network of {0}, starting with UDP.</source>
+            <translation>请检查 {0} 的网络，先从 UDP 查起。</translation>
+        </message>
+        <message>
+            <source>{0} (succeeded earlier)</source>
+            <translation>{0}（此前曾成功）</translation>
+        </message>
+        <message>
+            <source>Indirect probe from {0} to {1} failed in {2} consecutive rounds</source>
+            <translation>从 {0} 到 {1} 的间接探测连续 {2} 轮失败</translation>
+        </message>
+        <message>
+            <source>Indirect probe from {0} to {1} failed</source>
+            <translation>从 {0} 到 {1} 的间接探测失败</translation>
+        </message>
+        <message>
+            <source>One-way link: packets from {0} to {1} are dropped</source>
+            <translation>单向链路：从 {0} 到 {1} 的数据包被丢弃</translation>
+        </message>
+        <message>
+            <source>One-way tests show that the reverse direction works, but pings fail from both ends because an ack needs both directions</source>
+            <translation>单向测试表明反方向畅通，但应答需要双向连通，因此两端发起的 ping 都会失败</translation>
+        </message>
+        <message>
+            <source>Check firewalls and routing from {0} to {1}. Nodes with a one-way link repeatedly suspect each other.</source>
+            <translation>请检查从 {0} 到 {1} 的防火墙和路由。链路单向不通的节点会反复互相怀疑。</translation>
+        </message>
+        <message>
+            <source>Asymmetric link: {0} cannot reach {1}, but {1} can reach {0}</source>
+            <translation>链路不对称：{0} 无法访问 {1}，但 {1} 可以访问 {0}</translation>
+        </message>
+        <message>
+            <source>Indirect probe from {0} to {1} succeeded</source>
+            <translation>从 {0} 到 {1} 的间接探测成功</translation>
+        </message>
+        <message>
+            <source>Check for a stateful firewall that drops traffic initiated by {0} but allows traffic initiated by {1}.</source>
+            <translation>请检查是否有状态防火墙丢弃 {0} 发起的流量，而放行 {1} 发起的流量。</translation>
+        </message>
+        <message>
+            <source>Link down: {0} and {1} cannot reach each other</source>
+            <translation>链路中断：{0} 与 {1} 互不可达</translation>
+        </message>
+        <message>
+            <source>Link down: {0} cannot reach {1} (reverse not measured yet)</source>
+            <translation>链路中断：{0} 无法访问 {1}（反方向尚未测量）</translation>
+        </message>
+        <message>
+            <source>Check firewalls and routing between {0} and {1}. Other nodes relay their gossip, but every probe between them has to be indirect.</source>
+            <translation>请检查 {0} 与 {1} 之间的防火墙和路由。其他节点会转发它们的 Gossip，但两者之间的每次探测都只能间接进行。</translation>
+        </message>
+        <message>
+            <source>no metadata</source>
+            <translation>无元数据</translation>
+        </message>
+        <message>
+            <source>Metadata mismatch: nodes disagree about {0} at incarnation {1}</source>
+            <translation>元数据不一致：各节点保存的 {0} 的元数据不同（incarnation {1}）</translation>
+        </message>
+        <message>
+            <source>Change a tag on {0} or restart it. The new incarnation replaces the conflicting metadata.</source>
+            <translation>请修改 {0} 的任一标签或将其重启。新的 incarnation 会取代相互冲突的元数据。</translation>
+        </message>
+        <message>
+            <source>Check whether an address was reused. If these nodes belong in separate clusters, set a separate label or gossip key for each cluster.</source>
+            <translation>请检查是否有地址被重复使用。如果这些节点应属于不同的集群，请为每个集群设置各自的标签（label）或 Gossip 密钥。</translation>
+        </message>
+        <message numerus="yes">
+            <source>Two clusters merged: {0} run {1} among {2}</source>
+            <translation>
+                <numerusform>两个集群已合并：运行 {1} 的 {0} 出现在 {2}之中</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} {1} nodes</source>
+            <translation>
+                <numerusform>{0} 个 {1} 节点</numerusform>
             </translation>
         </message>
         <message>
@@ -318,35 +1704,59 @@
             <translation>静默规则 {0}（{1}）</translation>
         </message>
         <message>
-            <source>notification of {0} to {1}/{2}</source>
+            <source>silence {0} in organization {1} ({2})</source>
+            <translation>组织 {1} 的静默规则 {0}（{2}）</translation>
+        </message>
+        <message>
+            <source>notification for {0} to {1}/{2}</source>
             <translation>{0} 发往 {1}/{2} 的通知</translation>
         </message>
         <message>
-            <source>{0} silences are missing at {1}, and other replicas have them</source>
-            <translation>{1} 缺少 {0} 条静默规则，而其他副本上有</translation>
+            <source>{0}: Prometheus Alertmanager</source>
+            <translation>{0}：Prometheus Alertmanager</translation>
         </message>
         <message>
-            <source>Set the silence again where it is right; replicas that miss records are probably not reached by gossip or dropped a large message.</source>
-            <translation>请在记录正确的副本上重新设置该静默规则；缺少记录的副本可能收不到 Gossip，或丢弃了一条过大的消息。</translation>
+            <source>{0}: Grafana organization {1}</source>
+            <translation>{0}：Grafana 组织 {1}</translation>
         </message>
         <message>
-            <source>{0} notifications are missing at {1}, and other replicas have them</source>
-            <translation>{1} 缺少 {0} 条通知记录，而其他副本上有</translation>
+            <source>Replica state diverged: {0} silences missing on {1}</source>
+            <translation>副本状态不一致：{1} 缺少 {0} 条静默规则</translation>
         </message>
         <message>
-            <source>Expect the same notification twice; look whether gossip reaches the replica.</source>
-            <translation>同一通知可能会发送两次；请检查 Gossip 能否到达该副本。</translation>
+            <source>Set the silence again on a replica that has the correct version. Replicas with missing records probably do not receive gossip or dropped a large message.</source>
+            <translation>请在版本正确的副本上重新设置该静默规则。缺少记录的副本可能收不到 Gossip，或丢弃了过大的消息。</translation>
+        </message>
+        <message>
+            <source>Replica state diverged: {0} notifications missing on {1}</source>
+            <translation>副本状态不一致：{1} 缺少 {0} 条通知记录</translation>
+        </message>
+        <message>
+            <source>Check that the replica receives gossip. Expect duplicate notifications until it does.</source>
+            <translation>请检查该副本能否收到 Gossip。在此之前会出现重复通知。</translation>
+        </message>
+        <message>
+            <source>Alertmanager replicas share no state (different organizations)</source>
+            <translation>Alertmanager 副本之间不共享状态（组织不同）</translation>
+        </message>
+        <message>
+            <source>The replicas gossip with each other, but their silences and notifications belong to different organizations</source>
+            <translation>这些副本互相传播 Gossip，但其静默规则和通知属于不同的组织</translation>
+        </message>
+        <message>
+            <source>Configure the same organizations on replicas that should work together. Run Grafana and Prometheus Alertmanagers in separate clusters, because they never share state. Until then, each group sends its own copy of every notification.</source>
+            <translation>请为需要协同工作的副本配置相同的组织。Grafana 与 Prometheus 的 Alertmanager 从不共享状态，请将它们放在不同的集群中。在此之前，每组副本都会各自发送全部通知。</translation>
         </message>
         <message>
             <source>missing</source>
             <translation>缺失</translation>
         </message>
         <message>
-            <source>there, until {0}</source>
-            <translation>存在，有效至 {0}</translation>
+            <source>present, ends at {0}</source>
+            <translation>存在，结束于 {0}</translation>
         </message>
         <message>
-            <source>there</source>
+            <source>present</source>
             <translation>存在</translation>
         </message>
         <message>
@@ -354,1434 +1764,444 @@
             <translation>生效至 {0}</translation>
         </message>
         <message>
-            <source>expired since {0}</source>
+            <source>expired at {0}</source>
             <translation>已于 {0} 过期</translation>
         </message>
         <message>
-            <source>{0} is {1} at {2}</source>
-            <translation>{0}：{2} 上{1}</translation>
+            <source>Replica state diverged: {0}</source>
+            <translation>副本状态不一致：{0}</translation>
         </message>
         <message>
-            <source>{0}, {1} at {2}</source>
-            <translation>{0}，{2} 上{1}</translation>
+            <source>Slow link between {0} and {1}: RTT {2}, expected {3}</source>
+            <translation>{0} 与 {1} 之间链路缓慢：RTT 为 {2}，预期为 {3}</translation>
         </message>
         <message>
-            <source>between {0} and {1} a round trip takes {2}, where {3} is usual for the slower of the two</source>
-            <translation>{0} 与 {1} 之间的往返时延为 {2}，而两者中较慢的一方通常为 {3}</translation>
+            <source>Check the path between these nodes for suboptimal routing, a saturated link or a faulty cable.</source>
+            <translation>请检查这两个节点之间的路径是否存在绕路、链路饱和或线缆故障。</translation>
         </message>
         <message>
-            <source>Look at the path between the two: a detour, a full link or a bad cable.</source>
-            <translation>请检查两者之间的路径：是否绕路、链路占满或线缆不良。</translation>
+            <source>RTT estimated from Serf coordinates: {0}</source>
+            <translation>根据 Serf 坐标估算的 RTT：{0}</translation>
         </message>
         <message>
-            <source>Serf&apos;s coordinates promise {0}</source>
-            <translation>按 Serf 坐标估计为 {0}</translation>
+            <source>Inaccurate Serf coordinates: {0} to {1} (RTT {2}, estimated {3})</source>
+            <translation>Serf 坐标不准确：{0} 到 {1}（RTT 为 {2}，估算为 {3}）</translation>
         </message>
         <message>
-            <source>between {0} and {1} a round trip takes {2}, where Serf&apos;s coordinates promise {3}</source>
-            <translation>{0} 与 {1} 之间的往返时延为 {2}，而按 Serf 坐标估计为 {3}</translation>
+            <source>Do not rely on the estimated RTT between these nodes. Sorting by network distance gives wrong results for them.</source>
+            <translation>请勿依赖这两个节点之间的 RTT 估算值。按网络距离排序时会得到错误的结果。</translation>
         </message>
         <message>
-            <source>Do not trust rtt between these two; what sorts by it chooses wrongly.</source>
-            <translation>这两者之间的 rtt 估计不可信；按它排序会选错。</translation>
+            <source>High latency: {0} (RTT {1}, cluster median {2})</source>
+            <translation>延迟偏高：{0}（RTT 为 {1}，集群中位数为 {2}）</translation>
         </message>
         <message>
-            <source>every round trip of {0} takes about {1}, the others&apos; about {2}</source>
-            <translation>{0} 的往返时延都在 {1}左右，其他成员约为 {2}</translation>
+            <source>RTT is the median over the node&apos;s links, using the minimum of several measurements per link</source>
+            <translation>RTT 取该节点各链路的中位数，每条链路取多次测量的最小值</translation>
         </message>
         <message>
-            <source>the median of its links, each by the quickest of several measurements</source>
-            <translation>取其各链路的中位数，每条链路取多次测量中最快的一次</translation>
+            <source>Check the node&apos;s load, and compare its probe timeout with this RTT. The node is either distant or overloaded.</source>
+            <translation>请检查该节点的负载，并将其探测超时与此 RTT 比较。该节点距离较远或已过载。</translation>
         </message>
         <message>
-            <source>It is far away or busy: compare its probe timeout with this, and look at its load.</source>
-            <translation>它距离较远或负载较高：请将其探测超时与此对比，并查看其负载。</translation>
+            <source>High latency from this host: {0} (RTT {1}, median {2})</source>
+            <translation>本机到 {0} 的延迟偏高（RTT 为 {1}，中位数为 {2}）</translation>
         </message>
         <message>
-            <source>{0} answers our pings in {1}, the others in about {2}</source>
-            <translation>{0} 应答我们的 ping 需 {1}，其他成员约 {2}</translation>
-        </message>
-        <message>
-            <source>It is far away or busy: measure the links to see whether the others find it slow too.</source>
-            <translation>它距离较远或负载较高：请测量链路，看看其他成员是否也觉得它慢。</translation>
+            <source>Measure connectivity to check whether peers also see high latency. The node is either distant or overloaded.</source>
+            <translation>请测量连通性，确认其他节点到它的延迟是否也偏高。该节点距离较远或已过载。</translation>
         </message>
         <message numerus="yes">
-            <source>the quickest of the last {0} measurements</source>
+            <source>RTT is the minimum of the last {0} measurements</source>
             <translation>
-                <numerusform>最近 {0} 次测量中最快的一次</numerusform>
+                <numerusform>RTT 取最近 {0} 次测量的最小值</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>the quickest of the last {0} pings</source>
+            <source>RTT is the minimum of the last {0} pings</source>
             <translation>
-                <numerusform>最近 {0} 次 ping 中最快的一次</numerusform>
+                <numerusform>RTT 取最近 {0} 次 ping 的最小值</numerusform>
             </translation>
         </message>
         <message>
-            <source>{0}&apos;s member clock is {1} behind what {2} had before: it misses joins and leaves</source>
-            <translation>{0} 的成员时钟比 {2} 此前的值落后 {1}：它漏掉了加入和离开事件</translation>
+            <source>Missed joins and leaves: {0} (member clock {1} behind {2})</source>
+            <translation>遗漏加入和离开事件：{0}（成员时钟比 {2} 落后 {1}）</translation>
         </message>
         <message>
-            <source>{0}&apos;s event clock is {1} behind what {2} had before: it misses user events</source>
-            <translation>{0} 的事件时钟比 {2} 此前的值落后 {1}：它漏掉了用户事件</translation>
+            <source>Missed user events: {0} (event clock {1} behind {2})</source>
+            <translation>遗漏用户事件：{0}（事件时钟比 {2} 落后 {1}）</translation>
         </message>
         <message>
-            <source>{0}&apos;s query clock is {1} behind what {2} had before: it misses queries</source>
-            <translation>{0} 的查询时钟比 {2} 此前的值落后 {1}：它漏掉了查询</translation>
+            <source>Missed queries: {0} (query clock {1} behind {2})</source>
+            <translation>遗漏查询：{0}（查询时钟比 {2} 落后 {1}）</translation>
         </message>
         <message>
-            <source>its clock is at {0}, and it was as far behind in the answer before</source>
-            <translation>其时钟为 {0}，上一次应答时也落后同样多</translation>
+            <source>The agent&apos;s Lamport clock is at {0} and lagged in the last two polls</source>
+            <translation>该 agent 的 Lamport 时钟为 {0}，在最近两次轮询中均落后</translation>
         </message>
         <message>
-            <source>Look whether gossip reaches {0}; table exchanges alone bring it up to date only now and then.</source>
-            <translation>请检查 Gossip 能否到达 {0}；仅靠推拉同步，它只能偶尔更新。</translation>
+            <source>Check that {0} receives gossip. Push/pull alone updates it only occasionally.</source>
+            <translation>请检查 {0} 能否收到 Gossip。仅靠推拉同步只能偶尔更新。</translation>
         </message>
         <message>
-            <source>nobody holds it alive, so nobody brings it back</source>
-            <translation>没有成员认为它存活，因此不会有谁让它复活</translation>
+            <source>Listed as left by</source>
+            <translation>将其列为已离开的节点</translation>
         </message>
         <message>
-            <source>Nothing needs to be done: the dead are forgotten after half a minute to a minute.</source>
-            <translation>无需处理：失效成员会在半分钟到一分钟后被遗忘。</translation>
+            <source>No node lists the entry as alive, so it cannot be revived</source>
+            <translation>没有节点将该条目列为存活，因此它不会复活</translation>
+        </message>
+        <message>
+            <source>No action is needed. Dead entries are reaped after 30 to 60 seconds.</source>
+            <translation>无需处理。失效条目会在 30 到 60 秒后被清除。</translation>
         </message>
         <message>
             <source>Check that {0} is permanently gone. If it is, run force-leave for it on {1}.</source>
             <translation>请确认 {0} 已永久下线。如果是，请在 {1} 上对它运行 force-leave。</translation>
         </message>
         <message numerus="yes">
-            <source>{0} was made to leave; {1} still have it in the table as dead</source>
+            <source>Stale entry: {0} was forced to leave, but {1} list it as dead</source>
             <translation>
-                <numerusform>{0} 已被强制离开；{1} 的成员表中仍列为失效</numerusform>
+                <numerusform>过期条目：{0} 已被强制离开，但 {1} 仍将其列为失效</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>{0} has left for {1}; {2} still list it as failed</source>
+            <source>Stale entry: {0} has left, but {1} still list it as failed</source>
             <translation>
-                <numerusform>{1}认为 {0} 已离开；{2} 仍将其列为故障</numerusform>
+                <numerusform>过期条目：{0} 已离开，但 {1} 仍将其列为故障</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>{0} agents</source>
+            <source>{0} keep trying to reconnect to the node and would readmit it</source>
             <translation>
-                <numerusform>{0} 个 agent</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>failed: {0}, which go on trying to reach it and would take it back</source>
-            <translation>
-                <numerusform>故障：{0}，仍在不断尝试联系它，并会重新接纳它</numerusform>
+                <numerusform>{0} 仍在尝试重连该节点，并会重新接纳它</numerusform>
             </translation>
         </message>
         <message>
-            <source>no versions</source>
-            <translation>未声明版本</translation>
+            <source>No protocol versions advertised</source>
+            <translation>未通告协议版本</translation>
         </message>
         <message>
-            <source>protocol {0} (takes {1} to {2}), delegate {3} (takes {4} to {5})</source>
-            <translation>协议版本 {0}（接受 {1} 到 {2}），delegate 协议版本 {3}（接受 {4} 到 {5}）</translation>
+            <source>Protocol {0} (supports {1} to {2}), delegate protocol {3} (supports {4} to {5})</source>
+            <translation>协议版本 {0}（支持 {1} 到 {2}），delegate 协议版本 {3}（支持 {4} 到 {5}）</translation>
         </message>
         <message>
-            <source>{0} waits {1} for an answer to its probes, which is {2} timing; {3} have {4} timing</source>
-            <translation>{0} 等待探测应答的时间为 {1}，属于 {2} 时间参数；{3}采用 {4} 时间参数</translation>
+            <source>Timing mismatch: {0} uses {1} timing, {2} use {3}</source>
+            <translation>时间参数不一致：{0} 使用 {1} 预设，{2}使用 {3} 预设</translation>
         </message>
         <message>
-            <source>Give all members one profile: mixed timing makes members flap.</source>
-            <translation>请为所有成员使用同一套配置：时间参数混用会使成员状态抖动（flapping）。</translation>
+            <source>Probe timeout of {0}: {1}</source>
+            <translation>{0} 的探测超时：{1}</translation>
         </message>
         <message>
-            <source>{0} probes every {1}, the others about every {2}</source>
-            <translation>{0} 每 {1}探测一次，其他成员约每 {2}一次</translation>
+            <source>Set the same timing preset on all nodes. Mixed timing causes flapping.</source>
+            <translation>请为所有节点设置相同的时间参数预设。混用会导致状态抖动。</translation>
         </message>
         <message>
-            <source>Either its probe interval is another, or its health is poor and it slows down: look at its load and its timing.</source>
-            <translation>可能其探测间隔不同，也可能自身健康状况不佳而放慢：请查看其负载和时间参数设置。</translation>
+            <source>Low probe rate: {0} probes every {1} (cluster median {2})</source>
+            <translation>探测频率偏低：{0} 每 {1}探测一次（集群中位数为 {2}）</translation>
         </message>
         <message>
-            <source>in the clear</source>
+            <source>Estimated from the sequence numbers of the node&apos;s pings</source>
+            <translation>根据该节点 ping 的序号估算</translation>
+        </message>
+        <message>
+            <source>Check the node&apos;s load and timing settings. Either its probe interval differs, or a poor health score is slowing its probes.</source>
+            <translation>请检查该节点的负载和时间参数。可能是其探测间隔不同，也可能是健康分较差导致探测变慢。</translation>
+        </message>
+        <message>
+            <source>Plaintext</source>
             <translation>明文</translation>
         </message>
         <message>
-            <source>encrypted</source>
-            <translation>加密</translation>
+            <source>Encrypted</source>
+            <translation>已加密</translation>
         </message>
         <message>
-            <source>Give all members the key, and switch verification on when all have it.</source>
-            <translation>请为所有成员配置密钥，全部配置完成后再开启校验。</translation>
+            <source>Install the gossip key on all nodes, then enable gossip verification.</source>
+            <translation>请先在所有节点上安装 Gossip 密钥，再启用 Gossip 校验。</translation>
         </message>
         <message>
-            <source>Finish the upgrade, if one is under way.</source>
-            <translation>若正在升级，请将其完成。</translation>
+            <source>Key order mismatch: key 1 is used by {0}, key {2} by {1}</source>
+            <translation>密钥顺序不一致：{0} 使用第 1 个密钥，{1}使用第 {2} 个</translation>
+        </message>
+        <message>
+            <source>Move the cluster&apos;s primary key to the top of the key list before the other nodes remove key 1.</source>
+            <translation>请在其他节点移除第 1 个密钥之前，将集群的主密钥移到密钥列表首位。</translation>
+        </message>
+        <message>
+            <source>Key rotation incomplete: old key on {0}, new key on {1}</source>
+            <translation>密钥轮换未完成：{0} 使用旧密钥，{1}使用新密钥</translation>
+        </message>
+        <message>
+            <source>Complete the key rotation if one is in progress.</source>
+            <translation>如果正在轮换密钥，请完成轮换。</translation>
+        </message>
+        <message>
+            <source>Install the cluster&apos;s primary key on {0}. Do not remove the node, because it is still running.</source>
+            <translation>请在 {0} 上安装集群的主密钥。该节点仍在运行，请勿移除。</translation>
+        </message>
+        <message>
+            <source>Configured key {0} decrypts responses from {1}</source>
+            <translation>已配置的第 {0} 个密钥可解密 {1} 的响应</translation>
+        </message>
+        <message>
+            <source>Complete the upgrade if one is in progress.</source>
+            <translation>如果正在升级，请完成升级。</translation>
         </message>
         <message numerus="yes">
-            <source>{0} other members</source>
+            <source>Estimated from {0} indirect probe nacks</source>
             <translation>
-                <numerusform>其他 {0} 个成员</numerusform>
+                <numerusform>根据 {0} 次间接探测的否定应答估算</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>read off the nacks of borrowed pings, {0} times</source>
+            <source>Encryption partly enabled: {0} respond in plaintext</source>
             <translation>
-                <numerusform>根据成员代为 ping 时的否定应答推算，共 {0} 次</numerusform>
+                <numerusform>加密仅部分启用：{0} 以明文响应</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>{0} answer in the clear, {1}</source>
+            <source>Key mismatch: {0} use a different primary key than {1}</source>
             <translation>
-                <numerusform>{0} 以明文应答，{1}</numerusform>
+                <numerusform>密钥不一致：{0} 的主密钥与{1}不同</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>{0} other members answer encrypted</source>
+            <source>Key mismatch: {0} cannot decrypt messages from their peers</source>
             <translation>
-                <numerusform>其他 {0} 个成员以加密应答</numerusform>
+                <numerusform>密钥不一致：{0} 无法解密其他节点的消息</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>{0} speak {1}; {2} speak {3}</source>
+            <source>Protocol version mismatch: {0} differ from {1}</source>
             <translation>
-                <numerusform>{0} 使用{1}；{2}使用{3}</numerusform>
+                <numerusform>协议版本不一致：{0} 与{1}不同</numerusform>
             </translation>
         </message>
         <message>
-            <source>no protocol version fits all</source>
-            <translation>没有适合所有成员的协议版本</translation>
+            <source>No protocol version is supported by all nodes</source>
+            <translation>没有所有节点都支持的协议版本</translation>
         </message>
         <message>
-            <source>only protocol {0} to {1} fits all</source>
-            <translation>只有协议版本 {0} 到 {1} 适合所有成员</translation>
+            <source>Only protocol versions {0} to {1} are supported by all nodes</source>
+            <translation>所有节点都支持的协议版本只有 {0} 到 {1}</translation>
         </message>
         <message>
-            <source>no delegate protocol version fits all</source>
-            <translation>没有适合所有成员的 delegate 协议版本</translation>
+            <source>No delegate protocol version is supported by all nodes</source>
+            <translation>没有所有节点都支持的 delegate 协议版本</translation>
         </message>
         <message>
-            <source>only delegate protocol {0} to {1} fits all</source>
-            <translation>只有 delegate 协议版本 {0} 到 {1} 适合所有成员</translation>
+            <source>Only delegate protocol versions {0} to {1} are supported by all nodes</source>
+            <translation>所有节点都支持的 delegate 协议版本只有 {0} 到 {1}</translation>
         </message>
         <message>
-            <source>{0} announces no versions, which counts as speaking 0</source>
-            <translation>{0} 未声明版本，按使用版本 0 计</translation>
+            <source>{0} advertises no versions, which counts as version 0</source>
+            <translation>{0} 未通告版本，按版本 0 处理</translation>
         </message>
         <message>
-            <source>{0} speaks {1} and takes {2} to {3}</source>
-            <translation>{0} 使用版本 {1}，接受 {2} 到 {3}</translation>
+            <source>{0} uses version {1} and supports {2} to {3}</source>
+            <translation>{0} 使用版本 {1}，支持 {2} 到 {3}</translation>
         </message>
         <message>
-            <source>table exchanges are refused: {0}, and {1}</source>
-            <translation>推拉同步被拒绝：{0}，而 {1}</translation>
+            <source>Push/pull rejected: incompatible protocol version on {0}</source>
+            <translation>推拉同步被拒绝：{0} 的协议版本不兼容</translation>
         </message>
         <message>
-            <source>{0} narrow the range</source>
-            <translation>{0} 缩小了范围</translation>
+            <source>{0} (not alive, but still included in the version check)</source>
+            <translation>{0}（未存活，但仍参与版本检查）</translation>
         </message>
         <message>
-            <source>{0} speak another</source>
-            <translation>{0} 使用别的版本</translation>
+            <source>Upgrade or reconfigure {0}. An incompatible dead node blocks push/pull until it is reaped.</source>
+            <translation>请升级或重新配置 {0}。不兼容的失效节点在被清除之前会一直阻碍推拉同步。</translation>
         </message>
         <message>
-            <source>{0} (not alive: it counts)</source>
-            <translation>{0}（未存活，但仍计入）</translation>
+            <source>Recently cleared: {0}</source>
+            <translation>刚刚消除：{0}</translation>
         </message>
         <message>
-            <source>alive</source>
-            <translation>存活</translation>
+            <source>Wait briefly. This finding resolves automatically unless the problem recurs.</source>
+            <translation>请稍候。如果问题不再出现，此诊断会自动解决。</translation>
         </message>
         <message>
-            <source>unknown</source>
-            <translation>未知</translation>
+            <source>Resolved: {0}</source>
+            <translation>已解决：{0}</translation>
         </message>
-        <message numerus="yes">
-            <source>{0} hold it {1} at incarnation {2}</source>
-            <translation>
-                <numerusform>{0} 认为它{1}，incarnation {2}</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} observers</source>
-            <translation>
-                <numerusform>{0} 个观察者</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>{0} suspects {1}, because {2} accuses it</source>
-            <translation>{0} 怀疑 {1}，因为 {2} 指控它</translation>
-        </message>
-        <message>
-            <source>{0} declares {1} dead: nobody refuted the suspicion in time</source>
-            <translation>{0} 判定 {1} 失效：怀疑未被及时反驳</translation>
-        </message>
-        <message>
-            <source>{0} holds {1} dead, because {2} declares it so</source>
-            <translation>{0} 认为 {1} 已失效，因为 {2} 如此判定</translation>
-        </message>
-        <message>
-            <source>{0} hears that {1} left on purpose</source>
-            <translation>{0} 得知 {1} 主动离开</translation>
-        </message>
-        <message>
-            <source>{0} starts</source>
-            <translation>{0} 启动</translation>
-        </message>
-        <message>
-            <source>{0} takes {1} in, at incarnation {2}</source>
-            <translation>{0} 把 {1} 列入成员表，incarnation 为 {2}</translation>
-        </message>
-        <message>
-            <source>{0} takes in new metadata of {1}, at incarnation {2}</source>
-            <translation>{0} 接受 {1} 的新元数据，incarnation {2}</translation>
-        </message>
-        <message>
-            <source>{0} meets an old record of itself, and says that it lives at incarnation {1}</source>
-            <translation>{0} 遇到自己的旧记录，便以 incarnation {1} 声明自己存活</translation>
-        </message>
-        <message>
-            <source>{0} is accused by {1}, and says that it lives at incarnation {2}</source>
-            <translation>{0} 受到 {1} 的指控，便以 incarnation {2} 声明自己存活</translation>
-        </message>
-        <message>
-            <source>{0} has the health score {1} now, and gives each probe {2}</source>
-            <translation>{0} 的健康分现为 {1}，每次探测最多等 {2}</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} compared tables with {1}: {2} rows</source>
-            <translation>
-                <numerusform>{0} 与 {1} 完成一次推拉同步，对方的成员表有 {2} 行</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>{0}, encrypted</source>
-            <translation>{0}，加密</translation>
-        </message>
-        <message>
-            <source>{0}, in the clear</source>
-            <translation>{0}，明文</translation>
-        </message>
-        <message>
-            <source>an empty push/pull</source>
-            <translation>空的推拉同步</translation>
-        </message>
-        <message>
-            <source>an empty push/pull with label {0}</source>
-            <translation>带标签（label）{0} 的空推拉同步</translation>
-        </message>
-        <message>
-            <source>an empty push/pull without a label</source>
-            <translation>不带标签（label）的空推拉同步</translation>
-        </message>
-        <message>
-            <source>the byte 02 of dskit&apos;s transport, then an empty push/pull</source>
-            <translation>dskit 传输的字节 02，随后是空的推拉同步</translation>
-        </message>
-        <message>
-            <source>a TLS hello</source>
-            <translation>TLS hello</translation>
-        </message>
-        <message>
-            <source>a stream ping for nobody by name</source>
-            <translation>不指名的 TCP ping</translation>
-        </message>
-        <message>
-            <source>a stream ping for {0}</source>
-            <translation>指名 {0} 的 TCP ping</translation>
-        </message>
-        <message>
-            <source>not connected: {0}</source>
-            <translation>未连接：{0}</translation>
-        </message>
-        <message>
-            <source>connected, and no byte came within {0}</source>
-            <translation>已连接，{0}内没有收到任何字节</translation>
-        </message>
-        <message>
-            <source>connected, and closed without a byte</source>
-            <translation>已连接，对方未发一字节即关闭</translation>
-        </message>
-        <message>
-            <source>{0} bytes after {1}, beginning {2}</source>
-            <translation>{1}后收到 {0} 字节，开头为 {2}</translation>
-        </message>
-        <message>
-            <source>ack after {0}</source>
-            <translation>{0}后收到应答</translation>
-        </message>
-        <message>
-            <source>no ack to {0}</source>
-            <translation>发出 {0} 次，均无应答</translation>
-        </message>
-        <message>
-            <source>UDP: ping for {0}: {1}</source>
-            <translation>UDP：ping {0}：{1}</translation>
-        </message>
-        <message>
-            <source>looked up {0}: {1}</source>
-            <translation>查询 {0}：{1}</translation>
-        </message>
-        <message>
-            <source>TCP {0}: {1}: {2}</source>
-            <translation>TCP {0}：{1}：{2}</translation>
-        </message>
-        <message>
-            <source>nobody by name</source>
-            <translation>（不指名）</translation>
-        </message>
-        <message>
-            <source>its table has {0}, none of them at this address</source>
-            <translation>其成员表有 {0}，没有一行在此地址</translation>
-        </message>
-        <message>
-            <source>its table has {0}, {1} at this address</source>
-            <translation>其成员表有 {0}，此地址上是 {1}</translation>
-        </message>
-        <message>
-            <source>Open TCP on the same port: memberlist needs both TCP and UDP.</source>
-            <translation>请在同一端口放行 TCP：memberlist 同时需要 TCP 和 UDP。</translation>
-        </message>
-        <message>
-            <source>Nothing listens at {0}.</source>
-            <translation>{0} 上没有程序在监听。</translation>
-        </message>
-        <message>
-            <source>Check that the agent runs and which port it uses: Serf 7946, Consul 8301 and 8302, Nomad 4648, Alertmanager 9094.</source>
-            <translation>请检查 agent 是否在运行以及使用哪个端口：Serf 7946，Consul 8301 和 8302，Nomad 4648，Alertmanager 9094。</translation>
-        </message>
-        <message>
-            <source>No connection to {0} comes about: {1}.</source>
-            <translation>无法连接到 {0}：{1}。</translation>
-        </message>
-        <message>
-            <source>Check the address, the route and firewalls in between; a refused port would have answered at once.</source>
-            <translation>请检查地址、路由和中间的防火墙；若只是端口被拒绝，会立刻有回应。</translation>
-        </message>
-        <message>
-            <source>A TLS server listens at {0}.</source>
-            <translation>{0} 上监听的是 TLS 服务器。</translation>
-        </message>
-        <message>
-            <source>Use the gossip port; an Alertmanager or Loki cluster whose gossip is wrapped in TLS can not be read from outside.</source>
-            <translation>请使用 Gossip 端口；若 Alertmanager 或 Loki 集群的 Gossip 由 TLS 封装，则无法从外部读取。</translation>
-        </message>
-        <message>
-            <source>The member at {0} takes no label, and ours is {1}.</source>
-            <translation>{0} 上的成员不使用标签（label），而我们的标签是 {1}。</translation>
-        </message>
-        <message>
-            <source>Clear the label.</source>
-            <translation>请清空标签（label）。</translation>
-        </message>
-        <message>
-            <source>An HTTP/2 server listens at {0}.</source>
-            <translation>{0} 上监听的是 HTTP/2 服务器。</translation>
-        </message>
-        <message>
-            <source>An HTTP server listens at {0}.</source>
-            <translation>{0} 上监听的是 HTTP 服务器。</translation>
-        </message>
-        <message>
-            <source>The member at {0} answers a ping and refuses push/pulls: it is serving as many as it can.</source>
-            <translation>{0} 上的成员应答 ping 但拒绝推拉同步：它正在处理的已达上限。</translation>
-        </message>
-        <message>
-            <source>Try again later; members that join by the hundred cause this for a moment.</source>
-            <translation>请稍后再试；成百的成员同时加入会短暂造成这种情况。</translation>
-        </message>
-        <message>
-            <source>The cluster at {0} speaks memberlist over dskit&apos;s TCP transport (Loki, Mimir, Tempo, Cortex).</source>
-            <translation>{0} 上的集群通过 dskit 的 TCP 传输使用 memberlist（Loki、Mimir、Tempo、Cortex）。</translation>
-        </message>
-        <message>
-            <source>The cluster at {0} is encrypted and we have no key (version {1} blocks).</source>
-            <translation>{0} 上的集群已加密，而我们没有密钥（版本 {1} 的加密块）。</translation>
-        </message>
-        <message>
-            <source>Enter the cluster&apos;s gossip key: Consul&apos;s and Serf&apos;s &apos;encrypt&apos;, &apos;serf keygen&apos;.</source>
-            <translation>请输入集群的 Gossip 密钥：即 Consul 和 Serf 的“encrypt”，由“serf keygen”生成。</translation>
-        </message>
-        <message>
-            <source>The cluster at {0} wants encryption, answers in the clear and we have no key; it says {1}.</source>
-            <translation>{0} 上的集群要求加密，却以明文应答，而我们没有密钥；它说 {1}。</translation>
-        </message>
-        <message>
-            <source>Enter the cluster&apos;s gossip key; its rollout of encryption is half done.</source>
-            <translation>请输入集群的 Gossip 密钥；该集群的加密只启用了一半。</translation>
-        </message>
-        <message>
-            <source>The cluster at {0} is encrypted with another key than ours.</source>
-            <translation>{0} 上的集群使用的密钥与我们的不同。</translation>
-        </message>
-        <message>
-            <source>Enter the key in use; &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; on a member counts them. A wrong label spoils decryption too.</source>
-            <translation>请输入正在使用的密钥；在成员上执行“serf keys -list”或“consul keyring -list”可以查看。标签（label）错误同样会导致解密失败。</translation>
-        </message>
-        <message>
-            <source>The cluster at {0} is not encrypted and we encrypt; it says {1}.</source>
-            <translation>{0} 上的集群未加密，而我们加密；它说 {1}。</translation>
-        </message>
-        <message>
-            <source>The member at {0} understands our key and answers in the clear: encryption is being rolled out.</source>
-            <translation>{0} 上的成员能识别我们的密钥，但以明文应答：集群正在启用加密。</translation>
-        </message>
-        <message>
-            <source>The member at {0} begins an answer and breaks off after {1} bytes.</source>
-            <translation>{0} 上的成员开始应答，但在 {1} 字节后中断。</translation>
-        </message>
-        <message>
-            <source>The member at {0} begins an answer and breaks off after {1} bytes: {2}.</source>
-            <translation>{0} 上的成员开始应答，但在 {1} 字节后中断：{2}。</translation>
-        </message>
-        <message>
-            <source>Try again; if it stays so, the member or something in between cuts long answers.</source>
-            <translation>请重试；若一直如此，则该成员或中间设备会截断较长的应答。</translation>
-        </message>
-        <message>
-            <source>Something else listens at {0} and says {1}.</source>
-            <translation>{0} 上监听的是别的程序，它说 {1}。</translation>
-        </message>
-        <message>
-            <source>What listens at {0} does not speak memberlist.</source>
-            <translation>{0} 上监听的程序不使用 memberlist 协议。</translation>
-        </message>
-        <message>
-            <source>No protocol version fits all members: {0}.</source>
-            <translation>没有适合所有成员的协议版本：{0}。</translation>
-        </message>
-        <message>
-            <source>Compare the versions in the table; joins and merges fail until they meet.</source>
-            <translation>请比较成员表中的版本；在它们兼容之前，加入与合并都会失败。</translation>
-        </message>
-        <message>
-            <source>A member lives at {0} and it is not {1}: it is {2}.</source>
-            <translation>{0} 上有一个成员，但不是 {1}，而是 {2}。</translation>
-        </message>
-        <message>
-            <source>A member lives at {0} and it is not {1}.</source>
-            <translation>{0} 上有一个成员，但不是 {1}。</translation>
-        </message>
-        <message>
-            <source>The address was given to somebody else, or the member was renamed: look up where {0} is now.</source>
-            <translation>该地址已分配给别的成员，或该成员已改名：请查明 {0} 现在在哪里。</translation>
-        </message>
-        <message>
-            <source>The member at {0} answers by TCP, and no datagram gets through.</source>
-            <translation>{0} 上的成员可通过 TCP 应答，但数据报均无法通过。</translation>
-        </message>
-        <message>
-            <source>The member at {0} answers by TCP, and no datagram gets through ({1}).</source>
-            <translation>{0} 上的成员可通过 TCP 应答，但数据报均无法通过（{1}）。</translation>
-        </message>
-        <message>
-            <source>Open UDP on the same port, both ways. Through a TCP port-forward this is expected: peeks work, pings do not.</source>
-            <translation>请在同一端口双向放行 UDP。若经由 TCP 端口转发，这属于正常现象：peek 可用，ping 不可用。</translation>
-        </message>
-        <message>
-            <source>The member at {0} answers by TCP and by UDP and lists {1}.</source>
-            <translation>{0} 上的成员可通过 TCP 和 UDP 应答，并列出 {1}。</translation>
-        </message>
-        <message>
-            <source>{0} at {1} answers by TCP and by UDP and lists {2}.</source>
-            <translation>{1} 上的 {0} 可通过 TCP 和 UDP 应答，并列出 {2}。</translation>
-        </message>
-        <message>
-            <source>Nothing to do.</source>
-            <translation>无需处理。</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} rows</source>
-            <translation>
-                <numerusform>{0} 行</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>No protocol version fits all members because of {0}, which {1} (each).</source>
-            <translation>
-                <numerusform>没有适合所有成员的协议版本，原因在于 {0}：{1}。</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>speaks protocol {0} and understands {1}, while the others meet in {2}</source>
-            <translation>使用协议版本 {0}，支持 {1}，而其他成员共同支持 {2}</translation>
-        </message>
-        <message>
-            <source>speaks application protocol {0} and understands {1}, while the others meet in {2}</source>
-            <translation>使用 delegate 协议版本 {0}，支持 {1}，而其他成员共同支持 {2}</translation>
-        </message>
-        <message>
-            <source>{0} to {1}</source>
-            <translation>{0} 到 {1}</translation>
-        </message>
-        <message>
-            <source>names no protocol version at all</source>
-            <translation>未声明任何协议版本</translation>
-        </message>
-        <message>
-            <source>does not fit the others</source>
-            <translation>与其他成员不兼容</translation>
-        </message>
-        <message>
-            <source>several members exclude each other</source>
-            <translation>有多个成员互不兼容</translation>
-        </message>
-        <message>
-            <source>&quot;{0}&quot; is not a block of addresses; write ADDRESS/PREFIX such as 10.0.0.0/8</source>
-            <translation>“{0}”不是地址块；请写作 地址/前缀长度，例如 10.0.0.0/8</translation>
-        </message>
-        <message>
-            <source>the node name before the slash is empty</source>
-            <translation>斜杠前的节点名称为空</translation>
-        </message>
-        <message>
-            <source>the port must be a number from 1 to 65535</source>
-            <translation>端口必须是 1 到 65535 的数字</translation>
-        </message>
-        <message>
-            <source>there is no host in it</source>
-            <translation>其中没有主机</translation>
-        </message>
-        <message>
-            <source>a host name holds no blanks</source>
-            <translation>主机名不能含空格</translation>
-        </message>
-        <message>
-            <source>its colons make no IPv6 address</source>
-            <translation>其中的冒号不构成 IPv6 地址</translation>
-        </message>
-        <message>
-            <source>user events need the serf dialect</source>
-            <translation>用户事件需要 serf 方言</translation>
-        </message>
-        <message>
-            <source>tags would replace our metadata, which is free text; clear it with &quot;meta&quot; first</source>
-            <translation>标签会替换我们的自由文本元数据；请先用“meta”清空</translation>
-        </message>
-        <message>
-            <source>the tags take {0} bytes; {1} fit</source>
-            <translation>标签占 {0} 字节；最多 {1} 字节</translation>
-        </message>
-        <message>
-            <source>the metadata takes {0} bytes; {1} fit</source>
-            <translation>元数据占 {0} 字节；最多 {1} 字节</translation>
-        </message>
-        <message>
-            <source>a user event needs a name</source>
-            <translation>用户事件需要名称</translation>
-        </message>
-        <message>
-            <source>the user event takes {0} bytes; {1} is Serf&apos;s limit</source>
-            <translation>用户事件占 {0} 字节；Serf 的上限是 {1} 字节</translation>
-        </message>
-        <message>
-            <source>the tag name &quot;{0}&quot; is empty or holds a blank or &quot;=&quot;</source>
-            <translation>标签名“{0}”为空，或含有空格或“=”</translation>
-        </message>
-        <message>
-            <source>the value of the tag &quot;{0}&quot; holds a blank</source>
-            <translation>标签“{0}”的值含有空格</translation>
-        </message>
-        <message>
-            <source>{0} is not an address that can be listened on</source>
-            <translation>{0} 不是可以监听的地址</translation>
-        </message>
-        <message>
-            <source>a node listens on 1 to {0} addresses</source>
-            <translation>一个节点监听 1 到 {0} 个地址</translation>
-        </message>
-        <message>
-            <source>we have already left</source>
-            <translation>我们已经离开</translation>
-        </message>
-        <message>
-            <source>we leave first; that holds as soon as we have</source>
-            <translation>我们先离开，离开后即生效</translation>
-        </message>
-        <message>
-            <source>we are already leaving</source>
-            <translation>我们正在离开</translation>
-        </message>
-        <message>
-            <source>no keys are installed, traffic is not encrypted</source>
-            <translation>没有安装密钥，通信未加密</translation>
-        </message>
-        <message>
-            <source>there is no demo in this session</source>
-            <translation>本次会话中没有演示</translation>
-        </message>
-        <message>
-            <source>{0} is down, without a word to the others</source>
-            <translation>{0} 已停止，没有告知其他节点</translation>
-        </message>
-        <message>
-            <source>{0} is up again under the same address</source>
-            <translation>{0} 已在同一地址重新启动</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} keys are installed, the first encrypts</source>
-            <translation>
-                <numerusform>已安装 {0} 个密钥，第一个用于加密</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>--hex wants pairs of hexadecimal digits</source>
-            <translation>--hex 需要成对的十六进制数字</translation>
-        </message>
-        <message>
-            <source>members takes no arguments</source>
-            <translation>members 不带参数</translation>
-        </message>
-        <message>
-            <source>leave takes no arguments</source>
-            <translation>leave 不带参数</translation>
-        </message>
-        <message>
-            <source>send wants a node and a text: send [--best-effort] NODE TEXT</source>
-            <translation>send 需要节点和文本：send [--best-effort] NODE TEXT</translation>
-        </message>
-        <message>
-            <source>broadcast wants a text: broadcast TEXT</source>
-            <translation>broadcast 需要文本：broadcast TEXT</translation>
-        </message>
-        <message>
-            <source>ping wants one node: ping NODE [IP[:PORT]]</source>
-            <translation>ping 需要一个节点：ping NODE [IP[:PORT]]</translation>
-        </message>
-        <message>
-            <source>a tag is written KEY=VALUE, &quot;{0}&quot; is not</source>
-            <translation>标签写作 KEY=VALUE，“{0}”不是</translation>
-        </message>
-        <message>
-            <source>tag wants at least one KEY=VALUE; KEY= removes a tag</source>
-            <translation>tag 至少需要一个 KEY=VALUE；KEY= 表示移除标签</translation>
-        </message>
-        <message>
-            <source>health takes no arguments</source>
-            <translation>health 不带参数</translation>
-        </message>
-        <message>
-            <source>verify wants: verify incoming|outgoing|both on|off</source>
-            <translation>verify 的用法：verify incoming|outgoing|both on|off</translation>
-        </message>
-        <message>
-            <source>keys wants: keys [list], or keys add|use|remove BASE64</source>
-            <translation>keys 的用法：keys [list]，或 keys add|use|remove BASE64</translation>
-        </message>
-        <message>
-            <source>nothing to do; help lists the commands</source>
-            <translation>没有要执行的命令；help 列出所有命令</translation>
-        </message>
-        <message>
-            <source>there is no command &quot;{0}&quot;; help lists them</source>
-            <translation>没有命令“{0}”；help 列出所有命令</translation>
-        </message>
-        <message>
-            <source>peek wants one address: peek HOST[:PORT]</source>
-            <translation>peek 需要一个地址：peek HOST[:PORT]</translation>
-        </message>
-        <message>
-            <source>tap wants on or off</source>
-            <translation>tap 需要 on 或 off</translation>
-        </message>
-        <message>
-            <source>doctor wants an address: doctor HOST[:PORT] [NAME]</source>
-            <translation>doctor 需要一个地址：doctor HOST[:PORT] [NAME]</translation>
-        </message>
-        <message>
-            <source>stop takes no arguments</source>
-            <translation>stop 不带参数</translation>
-        </message>
-        <message>
-            <source>a quote is opened and never closed</source>
-            <translation>引号没有闭合</translation>
-        </message>
-        <message>
-            <source>the demo could not start: {0}</source>
-            <translation>演示无法启动：{0}</translation>
-        </message>
-        <message>
-            <source>the demo has no node {0}</source>
-            <translation>演示中没有节点 {0}</translation>
-        </message>
-        <message>
-            <source>{0} is already down</source>
-            <translation>{0} 已经停止</translation>
-        </message>
-        <message>
-            <source>{0} is running</source>
-            <translation>{0} 正在运行</translation>
-        </message>
         <message>
-            <source>there is no key in it</source>
-            <translation>其中没有密钥</translation>
+            <source>and {0} more</source>
+            <translation>以及另外 {0} 条</translation>
         </message>
         <message>
-            <source>the key file {0}: {1}</source>
-            <translation>密钥文件 {0}：{1}</translation>
+            <source>UDP blocked: {0} (responds over TCP only)</source>
+            <translation>UDP 被阻断：{0}（仅通过 TCP 响应）</translation>
         </message>
         <message>
-            <source>SWIMSCOPE_KEYS is set: {0}</source>
-            <translation>已设置 SWIMSCOPE_KEYS：{0}</translation>
+            <source>Allow UDP on the gossip port of {0} in both directions. Blocked UDP causes flapping.</source>
+            <translation>请双向放行 {0} 的 Gossip 端口的 UDP。UDP 被阻断会导致状态抖动。</translation>
         </message>
         <message>
-            <source>with these options the other run would be the same as this one</source>
-            <translation>用这些选项，另一次运行将与本次相同</translation>
+            <source>{0} is marked dead by {1} of {2} (maximum incarnation, cannot refute)</source>
+            <translation>{0} 被 {2}中的 {1} 个标记为失效（incarnation 已达最大值，无法反驳）</translation>
         </message>
         <message>
-            <source>the lab was closed</source>
-            <translation>实验室已关闭</translation>
+            <source>{0} is suspected by {1} of {2}</source>
+            <translation>{0} 被 {2}中的 {1} 个怀疑</translation>
         </message>
         <message>
-            <source>the saved run does not come out as it did: its trace hash was {0} and is {1}</source>
-            <translation>保存的运行重放后与原来不同：轨迹哈希原为 {0}，现为 {1}</translation>
+            <source>{0} is responding but is marked as left by {1} of {2}</source>
+            <translation>{0} 仍有响应，但被 {2}中的 {1} 个标记为已离开</translation>
         </message>
         <message>
-            <source>the saved run came out as it did, trace hash {0}</source>
-            <translation>保存的运行重放后与原来相同，轨迹哈希 {0}</translation>
+            <source>{0} is responding but is not listed by any other node</source>
+            <translation>{0} 有响应，但未被任何其他节点列出</translation>
         </message>
         <message>
-            <source>given up on the way</source>
-            <translation>中途放弃</translation>
+            <source>{0} failed and was reaped from all member lists</source>
+            <translation>{0} 发生故障，已从所有成员表中清除</translation>
         </message>
         <message>
-            <source>the lab runs</source>
-            <translation>实验正在运行</translation>
+            <source>{0} is no longer listed by any node</source>
+            <translation>已没有任何节点列出 {0}</translation>
         </message>
         <message>
-            <source>the lab stands still at {0}</source>
-            <translation>实验停在 {0}</translation>
+            <source>{0} is suspected by {1} (reported in gossip)</source>
+            <translation>{0} 被 {1} 怀疑（来自 Gossip）</translation>
         </message>
         <message>
-            <source>the speed is between 0.1 and 100</source>
-            <translation>速度须在 0.1 到 100 之间</translation>
-        </message>
-        <message>
-            <source>the speed is set</source>
-            <translation>速度已设定</translation>
-        </message>
-        <message>
-            <source>nothing is being sought</source>
-            <translation>没有正在进行的跳转</translation>
-        </message>
-        <message>
-            <source>there is no node {0}</source>
-            <translation>没有节点 {0}</translation>
-        </message>
-        <message>
-            <source>there is no branch {0}</source>
-            <translation>没有分支 {0}</translation>
-        </message>
-        <message>
-            <source>the branch is called {0}</source>
-            <translation>分支名为 {0}</translation>
-        </message>
-        <message>
-            <source>the run is saved up to {0}</source>
-            <translation>运行已保存到 {0}</translation>
-        </message>
-        <message>
-            <source>a second run goes beside this one</source>
-            <translation>另一次运行与本次并行</translation>
-        </message>
-        <message>
-            <source>nothing is compared</source>
-            <translation>没有进行对比</translation>
-        </message>
-        <message>
-            <source>an update is followed</source>
-            <translation>正在跟踪一条更新</translation>
-        </message>
-        <message>
-            <source>no update is followed</source>
-            <translation>没有跟踪任何更新</translation>
-        </message>
-        <message>
-            <source>there is no such host or no such window</source>
-            <translation>没有这样的主机或时间窗口</translation>
-        </message>
-        <message>
-            <source>health score {0}</source>
-            <translation>健康分 {0}</translation>
-        </message>
-        <message>
-            <source>choose a node first: everybody cannot do that</source>
-            <translation>请先选择一个节点：“所有节点”不能这样做</translation>
-        </message>
-        <message>
-            <source>there is no node named {0}</source>
-            <translation>没有名为 {0} 的节点</translation>
-        </message>
-        <message>
-            <source>a saved run plays in a simulation, not in a live lab</source>
-            <translation>保存的运行只能在模拟中播放，不能在实时实验室中播放</translation>
-        </message>
-        <message>
-            <source>a live lab speaks plain or serf, not {0}</source>
-            <translation>实时实验室使用 plain 或 serf，而不是 {0}</translation>
-        </message>
-        <message>
-            <source>a script with times plays in a simulation; in a live lab it may only say how the cluster is made</source>
-            <translation>带时间的脚本在模拟中播放；在实时实验室中，脚本只能说明集群如何建立</translation>
-        </message>
-        <message>
-            <source>a live lab has at most {0} nodes of its own</source>
-            <translation>实时实验室自己的节点最多 {0} 个</translation>
-        </message>
-        <message>
-            <source>a lab has at most {0} nodes</source>
-            <translation>实验室最多 {0} 个节点</translation>
-        </message>
-        <message>
-            <source>Real nodes on real sockets, in real time. Other programs join at {0}, for example: {1}</source>
-            <translation>真实套接字上的真实节点，实时运行。其他程序可通过 {0} 加入，例如：{1}</translation>
-        </message>
-        <message>
-            <source>the message has arrived already: real wires are quicker than the picture, so give the links some latency to catch one</source>
-            <translation>消息已经到达：真实线路比画面快，请先给链路加上延迟再去拦截</translation>
-        </message>
-        <message>
-            <source>the message is not in the air any more</source>
-            <translation>消息已不在途中</translation>
-        </message>
-        <message>
-            <source>{0} is a program from outside: only whoever started it can stop it or tell it what to do; its traffic with the lab&apos;s nodes can be cut</source>
-            <translation>{0} 是外部程序：只有启动它的人才能停止或指挥它；可以切断它与实验室节点之间的通信</translation>
-        </message>
-        <message>
-            <source>{0} does not run</source>
-            <translation>{0} 没有运行</translation>
-        </message>
-        <message>
-            <source>{0} is stopped</source>
-            <translation>{0} 已被暂停</translation>
-        </message>
-        <message>
-            <source>what {0} and {1} say to each other does not pass through this program</source>
-            <translation>{0} 与 {1} 之间的通信不经过本程序</translation>
-        </message>
-        <message>
-            <source>the lab runs, in real time</source>
-            <translation>实验正在实时运行</translation>
-        </message>
-        <message>
-            <source>this lab runs in real time, which cannot be stopped; single nodes can be paused</source>
-            <translation>本实验实时运行，时间不能停止；可以暂停单个节点</translation>
-        </message>
-        <message>
-            <source>nothing is shown</source>
-            <translation>没有显示任何内容</translation>
-        </message>
-        <message>
-            <source>there is a node named {0} already</source>
-            <translation>已有名为 {0} 的节点</translation>
-        </message>
-        <message>
-            <source>Left the cluster.</source>
-            <translation>已离开集群。</translation>
-        </message>
-        <message>
-            <source>a node name has at most {0} bytes, this one has {1}</source>
-            <translation>节点名称最多 {0} 字节，这个有 {1} 字节</translation>
-        </message>
-        <message>
-            <source>a node name is printable text on one line</source>
-            <translation>节点名称须是一行可打印的文本</translation>
-        </message>
-        <message>
-            <source>metadata has at most 512 bytes, this has {0}</source>
-            <translation>元数据最多 512 字节，这里有 {0} 字节</translation>
-        </message>
-        <message>
-            <source>tags are written into the metadata: give tags or metadata, not both</source>
-            <translation>标签写入元数据：请只给出标签或元数据之一</translation>
-        </message>
-        <message>
-            <source>a demo has at most {0} nodes</source>
-            <translation>演示最多 {0} 个节点</translation>
-        </message>
-        <message>
-            <source>the bind address is wrong: {0}</source>
-            <translation>绑定地址有误：{0}</translation>
-        </message>
-        <message>
-            <source>&quot;{0}&quot; names no address</source>
-            <translation>“{0}”没有写明地址</translation>
-        </message>
-        <message>
-            <source>the advertise address is wrong: {0}</source>
-            <translation>通告地址有误：{0}</translation>
-        </message>
-        <message>
-            <source>the advertise address must be one that peers can dial, {0} is not</source>
-            <translation>通告地址必须是对方可以连接的地址，{0} 不是</translation>
-        </message>
-        <message>
-            <source>a port is a number from 0 to 65535, &quot;{0}&quot; is not</source>
-            <translation>端口是 0 到 65535 的数字，“{0}”不是</translation>
-        </message>
-        <message>
-            <source>&quot;{0}&quot; is not an IP address</source>
-            <translation>“{0}”不是 IP 地址</translation>
-        </message>
-        <message>
-            <source>a gossip key has 16, 24 or 32 bytes, this one has {0}</source>
-            <translation>Gossip 密钥为 16、24 或 32 字节，这个有 {0} 字节</translation>
-        </message>
-        <message>
-            <source>a label has at most 255 bytes, this one has {0}</source>
-            <translation>标签（label）最多 255 字节，这个有 {0} 字节</translation>
-        </message>
-        <message>
-            <source>there is nothing to leave: nobody was told of us</source>
-            <translation>无需离开：没有谁知道我们</translation>
-        </message>
-        <message>
-            <source>watching begins at a member: give at least one address</source>
-            <translation>观察从一个成员开始：请至少给出一个地址</translation>
-        </message>
-        <message>
-            <source>the memberlist protocol is 1 to 5</source>
-            <translation>memberlist 协议版本为 1 到 5</translation>
-        </message>
-        <message>
-            <source>the time between two rounds cannot be less than nothing</source>
-            <translation>两轮之间的时间不能小于零</translation>
-        </message>
-        <message>
-            <source>a cluster has at most {0} hosts</source>
-            <translation>集群最多 {0} 台主机</translation>
-        </message>
-        <message>
-            <source>an option is one word, and so is its value</source>
-            <translation>选项是一个词，它的值也是一个词</translation>
-        </message>
-        <message>
-            <source>say which option shall be different</source>
-            <translation>请说明哪个选项不同</translation>
-        </message>
-        <message>
-            <source>the text of a message is one line here</source>
-            <translation>此处消息文本只能是一行</translation>
-        </message>
-        <message>
-            <source>&quot;{0}&quot; cannot be written down: {1}</source>
-            <translation>“{0}”无法记录：{1}</translation>
-        </message>
-        <message>
-            <source>it reads differently</source>
-            <translation>读回来不一样</translation>
-        </message>
-        <message>
-            <source>a message can only be delayed by more than nothing</source>
-            <translation>消息的延迟必须大于零</translation>
-        </message>
-        <message>
-            <source>message {0} is not in the air any more</source>
-            <translation>消息 {0} 已不在途中</translation>
-        </message>
-        <message>
-            <source>line {0}: {1}</source>
-            <translation>第 {0} 行：{1}</translation>
-        </message>
-        <message>
-            <source>a lab remembers {0} branches</source>
-            <translation>实验室最多记住 {0} 个分支</translation>
-        </message>
-        <message>
-            <source>nothing has been done here that could be undone</source>
-            <translation>这里没有可撤销的操作</translation>
-        </message>
-        <message>
-            <source>nothing has been undone that could be done again</source>
-            <translation>没有可重做的操作</translation>
-        </message>
-        <message>
-            <source>the name of a branch is one line</source>
-            <translation>分支名称须是一行文本</translation>
-        </message>
-        <message>
-            <source>no seed was given</source>
-            <translation>没有给出种子节点</translation>
-        </message>
-        <message>
-            <source>no seed could be joined: {0}</source>
-            <translation>没有种子节点可以加入：{0}</translation>
-        </message>
-        <message>
-            <source>joined through {0} ({1} known there)</source>
-            <translation>已通过 {0} 加入（它知道 {1}）</translation>
-        </message>
-        <message>
-            <source>{0}; failed: {1}</source>
-            <translation>{0}；失败：{1}</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} nodes</source>
-            <translation>
-                <numerusform>{0} 个节点</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>no response from {0}</source>
-            <translation>{0} 没有应答</translation>
-        </message>
-        <message>
-            <source>the node has not been started</source>
-            <translation>节点尚未启动</translation>
-        </message>
-        <message>
-            <source>left; the others have been told</source>
-            <translation>已离开；已告知其他节点</translation>
-        </message>
-        <message>
-            <source>announced with incarnation {0}</source>
-            <translation>已以 incarnation {0} 宣告</translation>
-        </message>
-        <message>
-            <source>left, but the timeout came before the others were all told</source>
-            <translation>已离开，但在告知所有节点之前就超时了</translation>
-        </message>
-        <message>
-            <source>announced, but the timeout came before the others were all told</source>
-            <translation>已宣告，但在告知所有节点之前就超时了</translation>
-        </message>
-        <message>
-            <source>left; there was nobody else to tell</source>
-            <translation>已离开；没有其他节点需要告知</translation>
-        </message>
-        <message>
-            <source>we have left; nothing about us is announced any more</source>
-            <translation>我们已离开；不再宣告与我们有关的任何消息</translation>
-        </message>
-        <message>
-            <source>updated; there is nobody else to tell</source>
-            <translation>已更新；没有其他节点需要告知</translation>
-        </message>
-        <message>
-            <source>{0} bytes do not fit a datagram, which takes {1}; send it by stream</source>
-            <translation>{0} 字节放不进一个数据报（最多 {1} 字节）；请用流发送</translation>
-        </message>
-        <message>
-            <source>{0} announces an address that cannot be used</source>
-            <translation>{0} 宣告的地址无法使用</translation>
-        </message>
-        <message>
-            <source>sent to {0}, {1} bytes as a datagram; nobody confirms its arrival</source>
-            <translation>已用数据报发往 {0}，{1} 字节；无法确认是否送达</translation>
-        </message>
-        <message>
-            <source>{0}; it is larger than the {1} bytes that networks carry in one piece</source>
-            <translation>{0}；它超过了网络不分片就能传送的 {1} 字节</translation>
-        </message>
-        <message>
-            <source>not sent to {0}: names are required, and the message gives none</source>
-            <translation>未发往 {0}：要求写明名称，而消息没有</translation>
-        </message>
-        <message>
-            <source>{0} bytes are more than the {1} that a peer takes in one message</source>
-            <translation>{0} 字节超过了对方单条消息的上限 {1} 字节</translation>
-        </message>
-        <message>
-            <source>{0} bytes do not fit a gossip packet, which takes {1}; send it by stream instead</source>
-            <translation>{0} 字节放不进一个 Gossip 数据包（最多 {1} 字节）；请改用流发送</translation>
-        </message>
-        <message>
-            <source>queued</source>
-            <translation>已排队</translation>
-        </message>
-        <message>
-            <source>queued; there is nobody else to tell yet</source>
-            <translation>已排队；目前没有其他节点可告知</translation>
-        </message>
-        <message>
-            <source>the cluster is not encrypted, and a first key would cut us off; switch verification off in both directions before</source>
-            <translation>集群未加密，第一个密钥会把我们隔离；请先关闭两个方向的校验</translation>
-        </message>
-        <message>
-            <source>the cluster is not encrypted</source>
-            <translation>集群未加密</translation>
-        </message>
-        <message>
-            <source>the key can now be used</source>
-            <translation>密钥现在可以使用</translation>
-        </message>
-        <message>
-            <source>the key was not added: {0}</source>
-            <translation>密钥未添加：{0}</translation>
-        </message>
-        <message>
-            <source>the key is now the primary</source>
-            <translation>密钥现在是主密钥</translation>
-        </message>
-        <message>
-            <source>the key was not made primary: {0}</source>
-            <translation>密钥未能设为主密钥：{0}</translation>
-        </message>
-        <message>
-            <source>the key is gone</source>
-            <translation>密钥已移除</translation>
-        </message>
-        <message>
-            <source>the key was not removed: {0}</source>
-            <translation>密钥未移除：{0}</translation>
-        </message>
-        <message>
-            <source>we have left; a node that left joins again only by a new start</source>
-            <translation>我们已离开；离开的节点只有重新启动才能再次加入</translation>
-        </message>
-        <message>
-            <source>the ping to {0} could not be sent: {1}</source>
-            <translation>发往 {0} 的 ping 无法发送：{1}</translation>
-        </message>
-        <message>
-            <source>answer from {0}</source>
-            <translation>{0} 已应答</translation>
-        </message>
-        <message>
-            <source>the peer closed the stream cleanly</source>
-            <translation>对方正常关闭了流</translation>
-        </message>
-        <message>
-            <source>but the peer did not close the stream within {0}, so it may not have read it</source>
-            <translation>但对方没有在 {0}内关闭流，因此可能没有读取</translation>
-        </message>
-        <message>
-            <source>not delivered to {0}: {1}</source>
-            <translation>未送达 {0}：{1}</translation>
-        </message>
-        <message>
-            <source>written to {0}, {1} bytes; {2}</source>
-            <translation>已写入 {0}，{1} 字节；{2}</translation>
-        </message>
-        <message>
-            <source>the protocol version must be 1 to 5 and inside the announced range</source>
-            <translation>协议版本必须为 1 到 5，且在声明的范围内</translation>
-        </message>
-        <message>
-            <source>the delegate version must be inside the announced range</source>
-            <translation>delegate 协议版本必须在声明的范围内</translation>
-        </message>
-        <message>
-            <source>the TCP timeout must be longer than nothing</source>
-            <translation>TCP 超时必须大于零</translation>
-        </message>
-        <message>
-            <source>the probe timeout must be longer than nothing</source>
-            <translation>探测超时必须大于零</translation>
-        </message>
-        <message>
-            <source>an interval must not be negative; 0 switches it off</source>
-            <translation>间隔不能为负；0 表示关闭</translation>
-        </message>
-        <message>
-            <source>the retransmit multiplier must be 1 to 100</source>
-            <translation>重传倍数必须为 1 到 100</translation>
-        </message>
-        <message>
-            <source>the suspicion multipliers must be 1 to 100</source>
-            <translation>怀疑倍数必须为 1 到 100</translation>
-        </message>
-        <message>
-            <source>the awareness multiplier must be 1 to 1000</source>
-            <translation>健康感知倍数必须为 1 到 1000</translation>
-        </message>
-        <message>
-            <source>indirect checks and gossip nodes must be at most {0}</source>
-            <translation>间接探测数与 Gossip 节点数最多为 {0}</translation>
-        </message>
-        <message>
-            <source>the UDP buffer size must be 256 to 65507 bytes</source>
-            <translation>UDP 缓冲区大小必须为 256 到 65507 字节</translation>
-        </message>
-        <message>
-            <source>the node needs a name</source>
-            <translation>节点需要名称</translation>
-        </message>
-        <message>
-            <source>the node name must be at most 255 bytes long</source>
-            <translation>节点名称最长 255 字节</translation>
-        </message>
-        <message>
-            <source>the advertised address must be an IPv4 or IPv6 address</source>
-            <translation>通告地址必须是 IPv4 或 IPv6 地址</translation>
-        </message>
-        <message>
-            <source>the advertised address must be one that others can reach</source>
-            <translation>通告地址必须是其他节点能到达的</translation>
-        </message>
-        <message>
-            <source>the advertised port must not be 0</source>
-            <translation>通告端口不能为 0</translation>
-        </message>
-        <message>
-            <source>the advertised address {0} is not in the list of allowed addresses</source>
-            <translation>通告地址 {0} 不在允许的地址列表中</translation>
-        </message>
-        <message>
-            <source>Node &apos;{0}&apos; delegate protocol version ({1}) is incompatible: [{2}, {3}]</source>
-            <translation>节点“{0}”的 delegate 协议版本（{1}）不兼容：[{2}, {3}]</translation>
-        </message>
-        <message>
-            <source>Node &apos;{0}&apos; protocol version ({1}) is incompatible: [{2}, {3}]</source>
-            <translation>节点“{0}”的协议版本（{1}）不兼容：[{2}, {3}]</translation>
-        </message>
-        <message>
-            <source>too many contacts are being examined: wait for those</source>
-            <translation>正在诊断的连接过多：请等它们完成</translation>
-        </message>
-        <message>
-            <source>stopped before there was a verdict</source>
-            <translation>在得出结论之前已停止</translation>
-        </message>
-        <message>
-            <source>fewer than two living members are known: peek or sweep first</source>
-            <translation>已知的存活成员不足两个：请先 peek 或 sweep</translation>
-        </message>
-        <message>
-            <source>stopped</source>
-            <translation>已停止</translation>
-        </message>
-        <message>
-            <source>a sweep begins somewhere: no seed was given</source>
-            <translation>巡检要从某处开始：没有给出种子节点</translation>
-        </message>
-        <message>
-            <source>{0} after {1}</source>
-            <translation>{0}，经过 {1}</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} rounds</source>
-            <translation>
-                <numerusform>{0} 轮</numerusform>
-            </translation>
+            <source>{0} is not listed by {1} of {2} ({3})</source>
+            <translation>{2}中有 {1} 个未列出 {0}（{3}）</translation>
         </message>
         <message>
-            <source>no member can ping us: say at which address and port we can be reached</source>
-            <translation>没有成员能 ping 我们：请说明我们可被到达的地址和端口</translation>
+            <source>Cannot poll {0} at {1}: {2}</source>
+            <translation>无法轮询 {0}（{1}）：{2}</translation>
         </message>
         <message>
-            <source>another tap takes over</source>
-            <translation>由另一个 tap 接替</translation>
+            <source>{0} consecutive pings to {1} were lost</source>
+            <translation>发往 {1} 的 ping 连续丢失 {0} 次</translation>
         </message>
         <message>
-            <source>this watcher can not do that</source>
-            <translation>这个观察者不能这样做</translation>
+            <source>Pings to {0} are lost intermittently</source>
+            <translation>发往 {0} 的 ping 间歇性丢失</translation>
         </message>
         <message>
-            <source>a key ring with keys needs a primary key</source>
-            <translation>有密钥的密钥环需要主密钥</translation>
+            <source>{0} was suspected or marked dead and recovered {1} times</source>
+            <translation>{0} 被怀疑或标记为失效后又恢复，共 {1} 次</translation>
         </message>
         <message>
-            <source>the requested key is not in the key ring</source>
-            <translation>所请求的密钥不在密钥环中</translation>
+            <source>added {0}={1}</source>
+            <translation>新增 {0}={1}</translation>
         </message>
         <message>
-            <source>the primary key cannot be removed</source>
-            <translation>主密钥不能移除</translation>
+            <source>changed {0} from {1} to {2}</source>
+            <translation>{0} 由 {1} 改为 {2}</translation>
         </message>
         <message>
-            <source>this lab runs on real sockets in real time: it cannot be stepped, rewound, sped up, branched, compared or saved; a simulation can</source>
-            <translation>本实验室在真实套接字上实时运行：不能单步、回退、加速、分支、对比或保存；模拟可以</translation>
+            <source>removed {0}={1}</source>
+            <translation>移除 {0}={1}</translation>
         </message>
         <message>
-            <source>a node of a live lab cannot be told that</source>
-            <translation>不能对实时实验室的节点这样做</translation>
+            <source>metadata changed from {0} to {1} bytes</source>
+            <translation>元数据由 {0} 字节变为 {1} 字节</translation>
         </message>
         <message>
-            <source>the ack carries no coordinate of a known version</source>
-            <translation>应答未携带已知版本的坐标</translation>
+            <source>Failed node {0} was reaped by all agents</source>
+            <translation>故障节点 {0} 已被所有 agent 清除</translation>
         </message>
         <message>
-            <source>the coordinate is damaged</source>
-            <translation>坐标已损坏</translation>
+            <source>Inconsistent views: {2} of {3} nodes report {0} as {1}</source>
+            <translation>视图不一致：{3} 个节点中有 {2} 个报告 {0} 为{1}</translation>
         </message>
         <message>
-            <source>the Serf {0} is damaged</source>
-            <translation>Serf {0} 已损坏</translation>
+            <source>Views consistent again: all nodes report {0} as {1}</source>
+            <translation>视图恢复一致：所有节点均报告 {0} 为{1}</translation>
         </message>
         <message>
-            <source>the payload is no Serf key request</source>
-            <translation>载荷不是 Serf 密钥请求</translation>
+            <source>{0} recovered (was {1})</source>
+            <translation>{0} 已恢复（此前为{1}）</translation>
         </message>
         <message>
-            <source>the Serf key request is damaged</source>
-            <translation>Serf 密钥请求已损坏</translation>
+            <source>{0} is suspected</source>
+            <translation>{0} 被怀疑</translation>
         </message>
         <message>
-            <source>the payload is no Serf key response</source>
-            <translation>载荷不是 Serf 密钥响应</translation>
+            <source>{0} is suspected by {1}</source>
+            <translation>{0} 被 {1} 怀疑</translation>
         </message>
         <message>
-            <source>the Serf key response is damaged</source>
-            <translation>Serf 密钥响应已损坏</translation>
+            <source>{0} was marked dead by {1} of {2} nodes</source>
+            <translation>{0} 被 {2} 个节点中的 {1} 个标记为失效</translation>
         </message>
         <message>
-            <source>the user state is no Serf state</source>
-            <translation>用户状态不是 Serf 状态</translation>
+            <source>{0} left</source>
+            <translation>{0} 已离开</translation>
         </message>
         <message>
-            <source>the Serf state is damaged</source>
-            <translation>Serf 状态已损坏</translation>
+            <source>Tags updated on {0}: {1}</source>
+            <translation>{0} 的标签（tags）已更新：{1}</translation>
         </message>
         <message>
-            <source>already leaving</source>
-            <translation>已在离开</translation>
+            <source>{0} moved from {1} to {2}</source>
+            <translation>{0} 由 {1} 迁移到 {2}</translation>
         </message>
         <message>
-            <source>a host name has 1 to 253 characters</source>
-            <translation>主机名为 1 到 253 个字符</translation>
+            <source>this host has the same IP address and refused the connection</source>
+            <translation>本机具有相同的 IP 地址，并拒绝了连接</translation>
         </message>
         <message>
-            <source>each part of a host name has 1 to 63 characters</source>
-            <translation>主机名的每一段为 1 到 63 个字符</translation>
+            <source>this host blocks outbound pings</source>
+            <translation>本机阻止了出站 ping</translation>
         </message>
         <message>
-            <source>the DNS server answered something else</source>
-            <translation>DNS 服务器返回了意外的应答</translation>
+            <source>Declared dead by {0} at incarnation {1}</source>
+            <translation>被 {0} 判定失效，incarnation {1}</translation>
         </message>
         <message>
-            <source>the DNS server answered with error {0}</source>
-            <translation>DNS 服务器返回错误 {0}</translation>
+            <source>Suspected by {0} at incarnation {1}</source>
+            <translation>被 {0} 怀疑，incarnation {1}</translation>
         </message>
         <message>
-            <source>the answer of the DNS server is cut off</source>
-            <translation>DNS 服务器的应答被截断</translation>
+            <source>{0} (raised by the local node)</source>
+            <translation>{0}（由本地节点发起）</translation>
         </message>
         <message>
-            <source>the program does not read</source>
-            <translation>程序没有读取</translation>
+            <source>{0} (received directly from that node)</source>
+            <translation>{0}（直接从该节点收到）</translation>
         </message>
         <message>
-            <source>too much of the stream waits</source>
-            <translation>流中积压过多</translation>
+            <source>{0} (received by the local node)</source>
+            <translation>{0}（由本地节点收到）</translation>
         </message>
         <message>
-            <source>the connection was not answered in time</source>
-            <translation>连接未在规定时间内得到应答</translation>
+            <source>{0} (relayed by {1})</source>
+            <translation>{0}（由 {1} 转发）</translation>
         </message>
         <message>
-            <source>there is no thread to ask on</source>
-            <translation>没有可用于查询的线程</translation>
+            <source>{0} (learned from another node through push/pull)</source>
+            <translation>{0}（通过推拉同步从其他节点获得）</translation>
         </message>
         <message>
-            <source>the name {0} could not be found</source>
-            <translation>找不到名称 {0}</translation>
+            <source>unrecognized state file format</source>
+            <translation>无法识别的状态文件格式</translation>
         </message>
         <message>
-            <source>the name {0} could not be found: {1}</source>
-            <translation>找不到名称 {0}：{1}</translation>
+            <source>the host name must be 1 to 253 characters long</source>
+            <translation>主机名长度必须为 1 到 253 个字符</translation>
         </message>
         <message>
-            <source>{0} is in use by another program</source>
-            <translation>{0} 正被其他程序使用</translation>
+            <source>each label of the host name must be 1 to 63 characters long</source>
+            <translation>主机名每一段的长度必须为 1 到 63 个字符</translation>
         </message>
         <message>
-            <source>{0} is not an address of this computer</source>
-            <translation>{0} 不是本机的地址</translation>
+            <source>unexpected response from the DNS server</source>
+            <translation>DNS 服务器返回了意外的响应</translation>
         </message>
         <message>
-            <source>port {0} needs more privileges than this program has</source>
-            <translation>端口 {0} 需要的权限高于本程序所有</translation>
+            <source>the DNS server returned error code {0}</source>
+            <translation>DNS 服务器返回错误码 {0}</translation>
         </message>
         <message>
-            <source>{0} cannot be listened on: {1}</source>
-            <translation>无法在 {0} 上监听：{1}</translation>
+            <source>truncated DNS response</source>
+            <translation>DNS 响应被截断</translation>
         </message>
         <message>
             <source>Connection refused</source>
@@ -1816,946 +2236,614 @@
             <translation>操作不被允许</translation>
         </message>
         <message>
+            <source>Invalid address (a link-local address requires an interface, such as fe80::1%eth0)</source>
+            <translation>地址无效（链路本地地址需要指定网络接口，例如 fe80::1%eth0）</translation>
+        </message>
+        <message>
             <source>Message too long</source>
             <translation>消息过长</translation>
         </message>
         <message>
-            <source>{0} is not an address that can be dialled</source>
-            <translation>{0} 不是可以连接的地址</translation>
+            <source>receive buffer full (the process is not reading)</source>
+            <translation>接收缓冲区已满（进程未读取数据）</translation>
         </message>
         <message>
-            <source>the peer reads too slowly</source>
-            <translation>对方读取过慢</translation>
+            <source>too much data buffered on the connection</source>
+            <translation>连接上缓冲的数据过多</translation>
         </message>
         <message>
-            <source>{0} cannot be reached from an address of another family</source>
-            <translation>无法从另一地址族的地址到达 {0}</translation>
+            <source>cannot start a resolver thread</source>
+            <translation>无法启动域名解析线程</translation>
+        </message>
+        <message>
+            <source>cannot resolve {0}</source>
+            <translation>无法解析 {0}</translation>
+        </message>
+        <message>
+            <source>cannot resolve {0}: {1}</source>
+            <translation>无法解析 {0}：{1}</translation>
+        </message>
+        <message>
+            <source>Cannot listen on {0}: address already in use</source>
+            <translation>无法监听 {0}：地址已被占用</translation>
+        </message>
+        <message>
+            <source>Cannot listen on {0}: not an address of this host</source>
+            <translation>无法监听 {0}：不是本机的地址</translation>
+        </message>
+        <message>
+            <source>Cannot listen on port {0}: permission denied</source>
+            <translation>无法监听端口 {0}：权限不足</translation>
+        </message>
+        <message>
+            <source>Cannot listen on {0}: {1}</source>
+            <translation>无法监听 {0}：{1}</translation>
+        </message>
+        <message>
+            <source>Cannot listen on {0}: invalid address</source>
+            <translation>无法监听 {0}：地址无效</translation>
+        </message>
+        <message>
+            <source>Invalid number of bind addresses: expected 1 to {0}</source>
+            <translation>绑定地址的数量无效：应为 1 到 {0} 个</translation>
+        </message>
+        <message>
+            <source>TCP connection closed: too many open connections</source>
+            <translation>TCP 连接已关闭：打开的连接过多</translation>
+        </message>
+        <message>
+            <source>invalid destination address {0}</source>
+            <translation>目标地址 {0} 无效</translation>
+        </message>
+        <message>
+            <source>send queue full (the peer is reading too slowly)</source>
+            <translation>发送队列已满（对端读取过慢）</translation>
+        </message>
+        <message>
+            <source>{0} is not in the address family (IPv4 or IPv6) of the bind address</source>
+            <translation>{0} 与绑定地址的地址族（IPv4 或 IPv6）不同</translation>
         </message>
         <message>
             <source>the send buffer is full</source>
             <translation>发送缓冲区已满</translation>
         </message>
         <message>
-            <source>an Alertmanager record is cut off</source>
-            <translation>一条 Alertmanager 记录被截断</translation>
+            <source>port 0 is not valid</source>
+            <translation>端口 0 无效</translation>
         </message>
         <message>
-            <source>an Alertmanager record is damaged</source>
-            <translation>一条 Alertmanager 记录已损坏</translation>
-        </message>
-        <message>
-            <source>the message is no Alertmanager part</source>
-            <translation>消息不是 Alertmanager 的分片</translation>
-        </message>
-        <message>
-            <source>the state is no Alertmanager state</source>
-            <translation>状态不是 Alertmanager 状态</translation>
-        </message>
-        <message>
-            <source>the Alertmanager state has too many parts</source>
-            <translation>Alertmanager 状态的分片过多</translation>
-        </message>
-        <message>
-            <source>the message has no Swimscope marker</source>
-            <translation>消息没有 Swimscope 标记</translation>
-        </message>
-        <message>
-            <source>the Swimscope envelope is damaged</source>
-            <translation>Swimscope 消息封装已损坏</translation>
-        </message>
-        <message>
-            <source>We listen on every address, and tell peers to dial {0}; an advertise address would choose another one ({1}).</source>
-            <translation>本机在所有地址上监听，并告知其他节点连接 {0}；可用通告地址另选一个（{1}）。</translation>
-        </message>
-        <message>
-            <source>Peers are told to dial {0}, which only programs on this computer can, although we listen for others too.</source>
-            <translation>其他节点被告知连接 {0}，而只有本机上的程序能做到，尽管我们也为外部监听。</translation>
-        </message>
-        <message>
-            <source>This computer has no network address, so only programs on it can reach us at {0}.</source>
-            <translation>本机没有网络地址，因此只有本机上的程序能通过 {0} 到达我们。</translation>
-        </message>
-        <message>
-            <source>{0} is a public address and no gossip key is set: anybody can read along and join.</source>
-            <translation>{0} 是公网地址，且未设置 Gossip 密钥：任何人都能窃听并加入。</translation>
-        </message>
-        <message>
-            <source>{0} {1}</source>
-            <translation>{0} {1}</translation>
-        </message>
-        <message>
-            <source>health score 0 (healthy)</source>
-            <translation>健康分 0（健康）</translation>
-        </message>
-        <message>
-            <source>health score {0} of {1} (this node misses answers and waits longer for them)</source>
-            <translation>健康分 {0}/{1}（本节点漏收应答，因而等待更久）</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} members: {1}</source>
-            <translation>
-                <numerusform>{0} 个成员：{1}</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>kill wants one node of the demo: kill NODE</source>
-            <translation>kill 需要演示中的一个节点：kill NODE</translation>
-        </message>
-        <message>
-            <source>restart wants one node of the demo: restart NODE</source>
-            <translation>restart 需要演示中的一个节点：restart NODE</translation>
-        </message>
-        <message>
-            <source>stepped</source>
-            <translation>已单步</translation>
-        </message>
-        <message>
-            <source>at {0}</source>
-            <translation>位于 {0}</translation>
-        </message>
-        <message>
-            <source>behind {0} events</source>
-            <translation>位于第 {0} 个事件之后</translation>
-        </message>
-        <message>
-            <source>seen from everybody</source>
-            <translation>从所有节点观察</translation>
-        </message>
-        <message>
-            <source>seen from {0}</source>
-            <translation>从 {0} 观察</translation>
-        </message>
-        <message>
-            <source>on the branch {0}</source>
-            <translation>位于分支 {0}</translation>
-        </message>
-        <message>
-            <source>undone</source>
-            <translation>已撤销</translation>
-        </message>
-        <message>
-            <source>done again</source>
-            <translation>已重做</translation>
-        </message>
-        <message>
-            <source>shown</source>
-            <translation>已显示</translation>
-        </message>
-        <message>
-            <source>a simulated node cannot do that</source>
-            <translation>模拟节点做不到这一点</translation>
-        </message>
-        <message>
-            <source>{0} announces {1}, which nobody can dial; it needs an advertise address.</source>
-            <translation>{0} 通告 {1}，谁都无法连接；它需要一个通告地址。</translation>
-        </message>
-        <message>
-            <source>We announce {0}, but {1} is at {2}: it cannot dial us unless it runs on this computer.</source>
-            <translation>本机通告 {0}，而 {1} 位于 {2}：除非它就在本机上运行，否则无法连接我们。</translation>
-        </message>
-        <message>
-            <source>{0} announces the loopback address {1}: only programs on its own computer can dial it.</source>
-            <translation>{0} 通告的是回环地址 {1}：只有它自己那台机器上的程序能连接。</translation>
-        </message>
-        <message>
-            <source>A push/pull took {0} MiB; above {1} MiB an encrypted one is refused.</source>
-            <translation>一次推拉同步用了 {0} MiB；超过 {1} MiB 的加密同步会被拒绝。</translation>
-        </message>
-        <message>
-            <source>The kernel threw away {0} datagrams for us; the health command shows how many it becomes.</source>
-            <translation>内核丢弃了发给我们的 {0} 个数据报；health 命令会显示累计数量。</translation>
-        </message>
-        <message>
-            <source>gone</source>
-            <translation>已消失</translation>
-        </message>
-        <message>
-            <source>{0} of {1} nodes list exactly those that run</source>
-            <translation>{1} 个节点中有 {0} 个的成员表恰好等于正在运行的节点</translation>
-        </message>
-        <message>
-            <source>for {0} {1} is {2}, not {3}</source>
-            <translation>在 {0} 看来，{1} 是{2}，而不是{3}</translation>
-        </message>
-        <message>
-            <source>nobody ever called {0} {1}</source>
-            <translation>从未有谁称 {0} 为{1}</translation>
-        </message>
-        <message>
-            <source>{0} called {1} {2}</source>
-            <translation>{0} 曾称 {1} 为{2}</translation>
-        </message>
-        <message>
-            <source>{0} knows other metadata of {1}</source>
-            <translation>{0} 所知的 {1} 的元数据不同</translation>
-        </message>
-        <message>
-            <source>{0} did not get &quot;{1}&quot;</source>
-            <translation>{0} 没有收到“{1}”</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} deaths of running nodes were declared</source>
-            <translation>
-                <numerusform>有 {0} 次把正在运行的节点判定为失效</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>host not found</source>
-            <translation>找不到主机</translation>
-        </message>
-        <message>
-            <source>&quot;{0}&quot;: {1}</source>
-            <translation>“{0}”：{1}</translation>
-        </message>
-        <message>
-            <source>&quot;{0}&quot; has no such place in this run</source>
-            <translation>这次运行中没有“{0}”所在的位置</translation>
-        </message>
-        <message>
-            <source>a name</source>
-            <translation>名称</translation>
-        </message>
-        <message>
-            <source>a key is added, used or removed: key add, key use, key remove</source>
-            <translation>密钥可以添加、启用或移除：key add、key use、key remove</translation>
-        </message>
-        <message>
-            <source>&quot;{0}&quot; is nothing that can be done</source>
-            <translation>“{0}”不是可以做的事</translation>
-        </message>
-        <message>
-            <source>what happens</source>
-            <translation>要发生的事</translation>
-        </message>
-        <message>
-            <source>the serial number of a message</source>
-            <translation>消息的序号</translation>
-        </message>
-        <message>
-            <source>a number of events</source>
-            <translation>事件数</translation>
-        </message>
-        <message>
-            <source>a hash</source>
-            <translation>哈希值</translation>
-        </message>
-        <message>
-            <source>a hash is 16 hexadecimal digits</source>
-            <translation>哈希值为 16 位十六进制数字</translation>
-        </message>
-        <message>
-            <source>a saved run is at most 4 MiB</source>
-            <translation>保存的运行最大 4 MiB</translation>
-        </message>
-        <message>
-            <source>a saved run begins with &quot;{0}&quot;</source>
-            <translation>保存的运行以“{0}”开头</translation>
-        </message>
-        <message>
-            <source>the line &quot;script&quot; is missing, with the script below it</source>
-            <translation>缺少“script”行及其下方的脚本</translation>
-        </message>
-        <message>
-            <source>a number of nodes</source>
-            <translation>节点数</translation>
-        </message>
-        <message>
-            <source>a cluster has 1 to {0} nodes</source>
-            <translation>一个集群有 1 到 {0} 个节点</translation>
-        </message>
-        <message>
-            <source>a seed</source>
-            <translation>随机种子</translation>
-        </message>
-        <message>
-            <source>no line of a saved run begins with &quot;{0}&quot;</source>
-            <translation>保存的运行中没有以“{0}”开头的行</translation>
-        </message>
-        <message>
-            <source>above this line &quot;hash&quot; is missing</source>
-            <translation>此行上方缺少“hash”</translation>
-        </message>
-        <message>
-            <source>above this line &quot;end&quot; is missing</source>
-            <translation>此行上方缺少“end”</translation>
-        </message>
-        <message>
-            <source>the script is longer than a megabyte</source>
-            <translation>脚本超过一兆字节</translation>
-        </message>
-        <message>
-            <source>a word</source>
-            <translation>单词</translation>
-        </message>
-        <message>
-            <source>a cluster starts cold or converged</source>
-            <translation>集群以 cold 或 converged 方式启动</translation>
-        </message>
-        <message>
-            <source>the timings are lan, wan and local</source>
-            <translation>时间参数有 lan、wan 和 local</translation>
-        </message>
-        <message>
-            <source>no line begins with &quot;{0}&quot;</source>
-            <translation>没有以“{0}”开头的行</translation>
-        </message>
-        <message>
-            <source>a question says when: question at 5s TEXT</source>
-            <translation>问题要写明时间：question at 5s TEXT</translation>
-        </message>
-        <message>
-            <source>a choice stands below its question</source>
-            <translation>选项要写在其问题下方</translation>
-        </message>
-        <message>
-            <source>the name of an option</source>
-            <translation>选项名称</translation>
-        </message>
-        <message>
-            <source>there is no option &quot;{0}&quot;</source>
-            <translation>没有选项“{0}”</translation>
-        </message>
-        <message>
-            <source>links have latency, loss, duplicate and reorder</source>
-            <translation>链路可设 latency、loss、duplicate 和 reorder</translation>
-        </message>
-        <message>
-            <source>false-deaths are limited: false-deaths at-most 0</source>
-            <translation>误判失效要写上限：false-deaths at-most 0</translation>
-        </message>
-        <message>
-            <source>a number</source>
-            <translation>数字</translation>
-        </message>
-        <message>
-            <source>metadata</source>
-            <translation>元数据</translation>
-        </message>
-        <message>
-            <source>&quot;gone&quot; can only be claimed of the present</source>
-            <translation>“gone”只能用于断言当下</translation>
-        </message>
-        <message>
-            <source>here {0} is missing</source>
-            <translation>此处缺少{0}</translation>
-        </message>
-        <message>
-            <source>a text is missing</source>
-            <translation>缺少文本</translation>
-        </message>
-        <message>
-            <source>a time</source>
-            <translation>时间</translation>
-        </message>
-        <message>
-            <source>&quot;{0}&quot; is no time such as 500ms, 90s or 5m</source>
-            <translation>“{0}”不是时间；例如 500ms、90s 或 5m</translation>
-        </message>
-        <message>
-            <source>a share</source>
-            <translation>比例</translation>
-        </message>
-        <message>
-            <source>&quot;{0}&quot; is no share such as 5%</source>
-            <translation>“{0}”不是比例；例如 5%</translation>
-        </message>
-        <message>
-            <source>&quot;{0}&quot; is not {1}</source>
-            <translation>“{0}”不是{1}</translation>
-        </message>
-        <message>
-            <source>a latency</source>
-            <translation>延迟</translation>
-        </message>
-        <message>
-            <source>&quot;{0}&quot; is no latency such as 5ms, 1ms..5ms or 5ms~40%</source>
-            <translation>“{0}”不是延迟；例如 5ms、1ms..5ms 或 5ms~40%</translation>
-        </message>
-        <message>
-            <source>a node</source>
-            <translation>节点</translation>
-        </message>
-        <message>
-            <source>there is no node &quot;{0}&quot;</source>
-            <translation>没有节点“{0}”</translation>
-        </message>
-        <message>
-            <source>a node is missing</source>
-            <translation>缺少节点</translation>
-        </message>
-        <message>
-            <source>a key in hexadecimal</source>
-            <translation>十六进制密钥</translation>
-        </message>
-        <message>
-            <source>a key is 16, 24 or 32 bytes in hexadecimal</source>
-            <translation>密钥是十六进制写的 16、24 或 32 字节</translation>
-        </message>
-        <message>
-            <source>a state</source>
-            <translation>状态</translation>
-        </message>
-        <message>
-            <source>&quot;{0}&quot; is none of alive, suspect, dead, left, gone</source>
-            <translation>“{0}”不是 alive、suspect、dead、left、gone 之一</translation>
-        </message>
-        <message>
-            <source>&quot;{0}&quot; is too much here</source>
-            <translation>此处多了“{0}”</translation>
-        </message>
-        <message>
-            <source>yes or no is missing</source>
-            <translation>缺少 yes 或 no</translation>
-        </message>
-        <message>
-            <source>connection timed out</source>
-            <translation>连接超时</translation>
-        </message>
-        <message>
-            <source>connection reset by peer</source>
-            <translation>连接被对方重置</translation>
-        </message>
-        <message>
-            <source>connection refused</source>
-            <translation>连接被拒绝</translation>
-        </message>
-        <message>
-            <source>wrong key: {0} is encrypted with a key that we do not have</source>
-            <translation>密钥不对：{0} 所用的加密密钥我们没有</translation>
-        </message>
-        <message>
-            <source>{0} is encrypted, and we have no key</source>
-            <translation>{0} 已加密，而我们没有密钥</translation>
-        </message>
-        <message>
-            <source>{0} is not encrypted, but we have a key</source>
-            <translation>{0} 未加密，而我们设有密钥</translation>
-        </message>
-        <message>
-            <source>{0} belongs to a cluster with another label</source>
-            <translation>{0} 属于标签（label）不同的集群</translation>
-        </message>
-        <message>
-            <source>{0} closed the connection without an answer (another label, or no memberlist?)</source>
-            <translation>{0} 未作应答就关闭了连接（标签不同，或不是 memberlist？）</translation>
-        </message>
-        <message>
-            <source>{0} closed the connection in the middle of its message</source>
-            <translation>{0} 在消息中途关闭了连接</translation>
-        </message>
-        <message>
-            <source>{0} sent something unreadable: {1}</source>
-            <translation>{0} 发来无法读取的内容：{1}</translation>
-        </message>
-        <message>
-            <source>could not reach {0}: {1}</source>
-            <translation>无法到达 {0}：{1}</translation>
-        </message>
-        <message>
-            <source>the connection with {0} broke: {1}</source>
-            <translation>与 {0} 的连接中断：{1}</translation>
-        </message>
-        <message>
-            <source>{0} further seeds: only {1} are tried at once</source>
-            <translation>另有 {0} 个种子节点：一次只尝试 {1} 个</translation>
-        </message>
-        <message>
-            <source>names are required, so write it as NAME/HOST:PORT</source>
-            <translation>要求写明名称，请写成 NAME/HOST:PORT</translation>
-        </message>
-        <message>
-            <source>it is our own address</source>
-            <translation>这是本机自己的地址</translation>
-        </message>
-        <message>
-            <source>no address</source>
-            <translation>没有地址</translation>
-        </message>
-        <message>
-            <source>the name has no address</source>
-            <translation>该名称没有地址</translation>
-        </message>
-        <message>
-            <source>our metadata of {0} bytes was cut to the {1} that a node may announce</source>
-            <translation>本机 {0} 字节的元数据已截短为节点可宣告的 {1} 字节</translation>
-        </message>
-        <message>
-            <source>alive about &apos;{0}&apos; with unusable versions ({1})</source>
-            <translation>关于“{0}”的 alive 所带版本不可用（{1}）</translation>
-        </message>
-        <message>
-            <source>&apos;{0}&apos; was refused: {1}</source>
-            <translation>“{0}”被拒绝：{1}</translation>
-        </message>
-        <message>
-            <source>its name is too long</source>
-            <translation>其名称过长</translation>
-        </message>
-        <message>
-            <source>its metadata is too long</source>
-            <translation>其元数据过长</translation>
-        </message>
-        <message>
-            <source>the table holds too many bytes</source>
-            <translation>成员表占用字节过多</translation>
-        </message>
-        <message>
-            <source>it announces no versions</source>
-            <translation>它未声明版本</translation>
-        </message>
-        <message>
-            <source>&apos;{0}&apos; was refused: {1} is not an allowed address</source>
-            <translation>“{0}”被拒绝：{1} 不在允许的地址之列</translation>
-        </message>
-        <message>
-            <source>&apos;{0}&apos; was refused: the table is full</source>
-            <translation>“{0}”被拒绝：成员表已满</translation>
-        </message>
-        <message>
-            <source>accusation of &apos;{0}&apos; by a name of {1} bytes</source>
-            <translation>对“{0}”的指控来自一个长达 {1} 字节的名称</translation>
-        </message>
-        <message>
-            <source>plaintext is refused</source>
-            <translation>拒收明文</translation>
-        </message>
-        <message>
-            <source>plaintext is accepted</source>
-            <translation>接受明文</translation>
-        </message>
-        <message>
-            <source>what we send is encrypted</source>
-            <translation>所发内容加密</translation>
-        </message>
-        <message>
-            <source>what we send is not encrypted</source>
-            <translation>所发内容不加密</translation>
-        </message>
-        <message>
-            <source>{0}, {1}, once there is a key</source>
-            <translation>{0}，{1}，待有密钥之后生效</translation>
-        </message>
-        <message>
-            <source>&apos;{0}&apos; has an address of {1} bytes</source>
-            <translation>“{0}”的地址长 {1} 字节</translation>
-        </message>
-        <message>
-            <source>not a message for a packet</source>
-            <translation>不是数据包中应有的消息</translation>
-        </message>
-        <message>
-            <source>packet dropped, {0}: {1}</source>
-            <translation>数据包已丢弃，{0}：{1}</translation>
-        </message>
-        <message>
-            <source>ping not answered: it names no node, and names are required</source>
-            <translation>未应答 ping：它没有指名节点，而这里要求指名</translation>
-        </message>
-        <message>
-            <source>indirect ping for an unusable address</source>
-            <translation>间接探测的地址不可用</translation>
-        </message>
-        <message>
-            <source>indirect ping dropped: too many are under way</source>
-            <translation>间接探测已丢弃：进行中的过多</translation>
-        </message>
-        <message>
-            <source>alive about &apos;{0}&apos; with an address of {1} bytes</source>
-            <translation>关于“{0}”的 alive 带有 {1} 字节的地址</translation>
-        </message>
-        <message>
-            <source>alive about &apos;{0}&apos; dropped: its sender has no allowed address</source>
-            <translation>关于“{0}”的 alive 已丢弃：发送者的地址不在允许之列</translation>
-        </message>
-        <message>
-            <source>alive about &apos;{0}&apos; dropped: {1} is not an allowed address</source>
-            <translation>关于“{0}”的 alive 已丢弃：{1} 不在允许的地址之列</translation>
-        </message>
-        <message>
-            <source>stream closed: too many are open</source>
-            <translation>流已关闭：打开的流过多</translation>
-        </message>
-        <message>
-            <source>stream closed: the node has not been started</source>
-            <translation>流已关闭：节点尚未启动</translation>
-        </message>
-        <message>
-            <source>stream closed: unfinished streams hold too many bytes</source>
-            <translation>流已关闭：未完成的流占用字节过多</translation>
-        </message>
-        <message>
-            <source>push/pull closed without an answer: {0} are being served</source>
-            <translation>推拉同步未作应答即关闭：正在处理 {0} 个</translation>
-        </message>
-        <message>
-            <source>a stream that asks nothing</source>
-            <translation>一个没有任何请求的流</translation>
-        </message>
-        <message>
-            <source>push/pull refused: {0}</source>
-            <translation>推拉同步被拒绝：{0}</translation>
-        </message>
-        <message>
-            <source>{0} answered with an error: {1}</source>
-            <translation>{0} 应答了一个错误：{1}</translation>
-        </message>
-        <message>
-            <source>{0} answered with something else</source>
-            <translation>{0} 返回了意外的应答</translation>
-        </message>
-        <message>
-            <source>push/pull with {0} refused: {1}</source>
-            <translation>与 {0} 的推拉同步被拒绝：{1}</translation>
-        </message>
-        <message>
-            <source>stream closed: nothing complete came within {0}</source>
-            <translation>流已关闭：{0}内没有收到完整内容</translation>
-        </message>
-        <message>
-            <source>no answer within {0}</source>
-            <translation>{0}内没有应答</translation>
-        </message>
-        <message>
-            <source>stream closed: it carries a table, and we read bytes</source>
-            <translation>流已关闭：它携带成员表，而我们读取的是字节</translation>
-        </message>
-        <message>
-            <source>{0} of {1} announced members did not come</source>
-            <translation>声明的 {1} 个成员中有 {0} 个没有到达</translation>
-        </message>
-        <message>
-            <source>more than {0} members are not shown</source>
-            <translation>超过 {0} 个的成员不予显示</translation>
-        </message>
-        <message>
-            <source>the application&apos;s state is cut</source>
-            <translation>应用状态被截断</translation>
-        </message>
-        <message>
-            <source>there is no port 0</source>
-            <translation>没有端口 0</translation>
-        </message>
-        <message>
-            <source>it is larger than any cluster&apos;s table should be</source>
-            <translation>它比任何集群应有的成员表都大</translation>
+            <source>the response exceeds the size limit for a member list</source>
+            <translation>响应超过成员表的大小上限</translation>
         </message>
         <message>
             <source>timed out</source>
             <translation>超时</translation>
         </message>
         <message>
-            <source>the rest did not come in time</source>
-            <translation>其余部分未及时到达</translation>
+            <source>timed out waiting for the rest of the response</source>
+            <translation>等待剩余响应时超时</translation>
         </message>
         <message>
-            <source>{0} members, {1} pairs</source>
-            <translation>{0} 个成员，{1} 对</translation>
+            <source>Endpoint check completed</source>
+            <translation>端点检查已完成</translation>
         </message>
         <message>
-            <source>{0} pairs reach each other, {1} do not, {2} helpers&apos; answers are missing</source>
-            <translation>{0} 对可以互达，{1} 对不能，缺少 {2} 个协助节点的应答</translation>
+            <source>Too many endpoint checks are running. Try again when they finish.</source>
+            <translation>正在运行的端点检查过多，请在其完成后重试。</translation>
         </message>
         <message>
-            <source>{0}, {1} pairs were gone before their turn</source>
-            <translation>{0}，{1} 对在轮到之前已消失</translation>
+            <source>Endpoint check canceled</source>
+            <translation>端点检查已取消</translation>
         </message>
         <message>
-            <source>closed</source>
-            <translation>已关闭</translation>
+            <source>uses protocol version {0} and supports {1}, but the other nodes support {2}</source>
+            <translation>使用协议版本 {0}，支持 {1}，而其他节点共同支持 {2}</translation>
         </message>
         <message>
-            <source>it answers with an error: {0}</source>
-            <translation>它应答了一个错误：{0}</translation>
+            <source>uses delegate protocol version {0} and supports {1}, but the other nodes support {2}</source>
+            <translation>使用 delegate 协议版本 {0}，支持 {1}，而其他节点共同支持 {2}</translation>
         </message>
         <message>
-            <source>it answers with something else than its members</source>
-            <translation>它应答的不是成员表</translation>
+            <source>{0} to {1}</source>
+            <translation>{0} 到 {1}</translation>
         </message>
         <message>
-            <source>it can not be reached: {0}</source>
-            <translation>无法到达：{0}</translation>
+            <source>advertises no protocol version</source>
+            <translation>未声明协议版本</translation>
         </message>
         <message>
-            <source>it broke off before the first byte: {0}</source>
-            <translation>在第一个字节之前就中断了：{0}</translation>
+            <source>is incompatible with the other nodes</source>
+            <translation>与其他节点不兼容</translation>
         </message>
         <message>
-            <source>the answer broke off: {0}</source>
-            <translation>应答中断：{0}</translation>
+            <source>several nodes have mutually incompatible versions</source>
+            <translation>多个节点的版本互不兼容</translation>
         </message>
         <message>
-            <source>it can not be reached: no connection within {0}</source>
-            <translation>无法到达：{0}内没有建立连接</translation>
+            <source>{0} of {1} member list entries are missing</source>
+            <translation>成员表的 {1} 个条目中缺少 {0} 个</translation>
         </message>
         <message>
-            <source>it accepts connections and is unresponsive: not a byte within {0}</source>
-            <translation>它接受连接却没有应答：{0}内没有一个字节</translation>
+            <source>only the first {0} nodes are shown</source>
+            <translation>仅显示前 {0} 个节点</translation>
         </message>
         <message>
-            <source>the answer was not whole within {0}</source>
-            <translation>应答未能在 {0}内完整到达</translation>
-        </message>
-        <message>
-            <source>the answer can not be read: {0}</source>
-            <translation>应答无法读取：{0}</translation>
-        </message>
-        <message>
-            <source>the answer lists nobody, not even itself</source>
-            <translation>应答未列出任何成员，连它自己都没有</translation>
-        </message>
-        <message>
-            <source>the answer is encrypted and none of our keys opens it</source>
-            <translation>应答已加密，我们的密钥都打不开</translation>
-        </message>
-        <message>
-            <source>the answer is not encrypted, and we have a key</source>
-            <translation>应答未加密，而我们设有密钥</translation>
-        </message>
-        <message>
-            <source>the answer is encrypted, and we have no key</source>
-            <translation>应答已加密，而我们没有密钥</translation>
-        </message>
-        <message>
-            <source>it closed without a word: the label is missing or wrong, it is busy, or it is no member</source>
-            <translation>它没有应答就关闭了连接：标签（label）缺失或有误、正忙，或它不是成员</translation>
-        </message>
-        <message>
-            <source>{0}, partial: {1}</source>
-            <translation>{0}，不完整：{1}</translation>
-        </message>
-        <message>
-            <source>the name has no address: {0}</source>
-            <translation>该名称没有地址：{0}</translation>
+            <source>the application state is truncated</source>
+            <translation>应用状态被截断</translation>
         </message>
         <message numerus="yes">
-            <source>{0} lists {1} members, answered in {2}</source>
+            <source>{0} nodes are omitted because their names or metadata are too long</source>
             <translation>
-                <numerusform>{0} 列出 {1} 个成员，应答用时 {2}</numerusform>
+                <numerusform>{0} 个节点因名称或元数据过长而被省略</numerusform>
             </translation>
         </message>
         <message>
-            <source>cut short: unfinished answers hold too many bytes</source>
-            <translation>提前结束：未完成的应答占用字节过多</translation>
+            <source>aborted because pending responses exceed the buffer limit</source>
+            <translation>未完成的响应超过缓冲区上限，已中止</translation>
         </message>
         <message>
-            <source>no member&apos;s ping arrives at {0}: a firewall or address translation is in between</source>
-            <translation>没有成员的 ping 到达 {0}：中间有防火墙或地址转换</translation>
+            <source>connected, but no response within {0}</source>
+            <translation>已连接，但 {0} 内无响应</translation>
         </message>
         <message>
-            <source>it advertises no address</source>
-            <translation>它没有通告地址</translation>
+            <source>connection timed out after {0}</source>
+            <translation>连接超时（{0}）</translation>
         </message>
         <message>
-            <source>it advertises a wildcard address, which nobody can dial</source>
-            <translation>它通告的是通配地址，谁都无法连接</translation>
+            <source>cannot connect: {0}</source>
+            <translation>无法连接：{0}</translation>
         </message>
         <message>
-            <source>it advertises a loopback address, where everybody finds nobody but itself</source>
-            <translation>它通告的是回环地址，谁去连接都只会找到自己</translation>
+            <source>response stalled (no data for {0})</source>
+            <translation>响应停滞（{0} 内未收到数据）</translation>
         </message>
         <message>
-            <source>{0} of {1} members answered in {2}</source>
-            <translation>{1} 个成员中有 {0} 个应答，用时 {2}</translation>
+            <source>{0} (incomplete: {1})</source>
+            <translation>{0}（不完整：{1}）</translation>
         </message>
         <message>
-            <source>nobody answered</source>
-            <translation>没有谁应答</translation>
+            <source>Polling {0} at its last address, {1}</source>
+            <translation>正在轮询 {0} 的最后已知地址 {1}</translation>
+        </message>
+        <message>
+            <source>Polling restarted</source>
+            <translation>轮询已重启</translation>
+        </message>
+        <message>
+            <source>Cannot poll: no seed address specified</source>
+            <translation>无法轮询：未指定种子节点地址</translation>
+        </message>
+        <message>
+            <source>Polling stopped</source>
+            <translation>轮询已停止</translation>
+        </message>
+        <message>
+            <source>the host name did not resolve to an address</source>
+            <translation>主机名未解析到任何地址</translation>
+        </message>
+        <message>
+            <source>DNS lookup failed: {0}</source>
+            <translation>DNS 查询失败：{0}</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} returned {1} nodes in {2}</source>
+            <translation>
+                <numerusform>{0} 返回了 {1} 个节点，用时 {2}</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} ({1} rounds completed)</source>
+            <translation>
+                <numerusform>{0}（已完成 {1} 轮）</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>the node advertises no address</source>
+            <translation>节点没有通告地址</translation>
+        </message>
+        <message>
+            <source>the node advertises a wildcard address, which peers cannot connect to</source>
+            <translation>节点通告的是通配地址，其他节点无法连接</translation>
+        </message>
+        <message>
+            <source>the node advertises a loopback address, which other hosts cannot reach</source>
+            <translation>节点通告的是回环地址，其他主机无法访问</translation>
+        </message>
+        <message>
+            <source>{0} of {1} nodes responded in {2}</source>
+            <translation>{1} 个节点中有 {0} 个响应，用时 {2}</translation>
+        </message>
+        <message>
+            <source>No node responded</source>
+            <translation>没有节点响应</translation>
         </message>
         <message>
             <source>{0}; and {1} more</source>
             <translation>{0}；另有 {1} 个</translation>
         </message>
         <message>
-            <source>the tap is off</source>
-            <translation>tap 已关闭</translation>
+            <source>connection closed</source>
+            <translation>连接已关闭</translation>
         </message>
         <message>
-            <source>there was no tap</source>
-            <translation>没有正在进行的 tap</translation>
+            <source>the node returned an error: {0}</source>
+            <translation>节点返回错误：{0}</translation>
         </message>
         <message>
-            <source>no more than {0} pings a second are sent</source>
-            <translation>每秒最多发送 {0} 个 ping</translation>
+            <source>the response is not a member list</source>
+            <translation>响应不是成员表</translation>
         </message>
         <message>
-            <source>a {0} message can not be read: {1}</source>
-            <translation>一条 {0} 消息无法读取：{1}</translation>
+            <source>connection closed without a response: {0}</source>
+            <translation>连接已关闭，未收到响应：{0}</translation>
         </message>
         <message>
-            <source>a datagram can not be read ({0})</source>
-            <translation>一个数据报无法读取（{0}）</translation>
+            <source>truncated response: {0}</source>
+            <translation>响应被截断：{0}</translation>
         </message>
         <message>
-            <source>a datagram can not be read ({0}): {1}</source>
-            <translation>一个数据报无法读取（{0}）：{1}</translation>
+            <source>response incomplete after {0}</source>
+            <translation>{0} 内未收到完整响应</translation>
         </message>
         <message>
-            <source>a key must have 16, 24 or 32 bytes</source>
-            <translation>密钥必须为 16、24 或 32 字节</translation>
+            <source>invalid response: {0}</source>
+            <translation>响应无效：{0}</translation>
         </message>
         <message>
-            <source>the cryptographic library refused the key</source>
-            <translation>密码库拒绝了该密钥</translation>
+            <source>the returned member list is empty</source>
+            <translation>返回的成员表为空</translation>
         </message>
         <message>
-            <source>the encrypted block is empty</source>
-            <translation>加密块为空</translation>
+            <source>none of the configured gossip keys decrypts the response</source>
+            <translation>已配置的 Gossip 密钥均无法解密响应</translation>
         </message>
         <message>
-            <source>unknown version of the encrypted block</source>
-            <translation>加密块的版本未知</translation>
+            <source>the response is not encrypted, but a gossip key is configured</source>
+            <translation>响应未加密，但已配置 Gossip 密钥</translation>
         </message>
         <message>
-            <source>the encrypted block is too short</source>
-            <translation>加密块过短</translation>
+            <source>the response is encrypted, but no gossip key is configured</source>
+            <translation>响应已加密，但未配置 Gossip 密钥</translation>
         </message>
         <message>
-            <source>no installed key opens the message</source>
-            <translation>已安装的密钥都打不开该消息</translation>
+            <source>connection closed without a response (missing or wrong label, busy node, or not a memberlist port)</source>
+            <translation>连接已关闭，未收到响应（标签（label）缺失或有误、节点繁忙，或不是 memberlist 端口）</translation>
         </message>
         <message>
-            <source>a compound without its count</source>
-            <translation>复合消息没有计数</translation>
+            <source>Query sent to {0}</source>
+            <translation>已向 {0} 发送查询</translation>
         </message>
         <message>
-            <source>a compound whose length table is cut off</source>
-            <translation>复合消息的长度表被截断</translation>
+            <source>not a gossip message</source>
+            <translation>不是 Gossip 消息</translation>
         </message>
         <message>
-            <source>the label of this cluster is missing</source>
-            <translation>缺少本集群的标签（label）</translation>
+            <source>Gossip sampling stopped</source>
+            <translation>Gossip 采样已停止</translation>
         </message>
         <message>
-            <source>a label although a proxy should have removed it</source>
-            <translation>仍带有标签（label），而代理服务器本应将其移除</translation>
+            <source>Gossip sampling is not running</source>
+            <translation>Gossip 采样未在运行</translation>
         </message>
         <message>
-            <source>the label is empty</source>
-            <translation>标签（label）为空</translation>
+            <source>Gossip sampling restarted</source>
+            <translation>Gossip 采样已重启</translation>
         </message>
         <message>
-            <source>the label is of another cluster</source>
-            <translation>标签（label）属于另一个集群</translation>
+            <source>Rate limited to {0} pings per second</source>
+            <translation>速率已限制为每秒 {0} 个 ping</translation>
         </message>
         <message>
-            <source>{0} body is not a map</source>
-            <translation>{0} 的正文不是映射</translation>
+            <source>invalid gossip message: {0}</source>
+            <translation>Gossip 消息无效：{0}</translation>
         </message>
         <message>
-            <source>{0} has a key that is not a string or is cut off</source>
-            <translation>{0} 中有一个键不是字符串或被截断</translation>
+            <source>Unsupported command</source>
+            <translation>不支持该命令</translation>
         </message>
         <message>
-            <source>{0} has a field that does not fit or is cut off</source>
-            <translation>{0} 中有一个字段类型不符或被截断</translation>
+            <source>invalid {0} message: {1}</source>
+            <translation>{0} 消息无效：{1}</translation>
         </message>
         <message>
-            <source>the datagram is empty</source>
-            <translation>数据报为空</translation>
+            <source>invalid packet ({0})</source>
+            <translation>数据包无效（{0}）</translation>
         </message>
         <message>
-            <source>the label is cut off</source>
-            <translation>标签（label）被截断</translation>
+            <source>invalid packet ({0}): {1}</source>
+            <translation>数据包无效（{0}）：{1}</translation>
         </message>
         <message>
-            <source>the checksum does not match</source>
-            <translation>校验和不符</translation>
+            <source>Cannot measure connectivity: this cluster does not use UDP</source>
+            <translation>无法测量连通性：该集群不使用 UDP</translation>
         </message>
         <message>
-            <source>a message without a type byte</source>
-            <translation>消息没有类型字节</translation>
+            <source>Cannot measure connectivity: fewer than two live nodes are known. Poll the cluster first.</source>
+            <translation>无法测量连通性：已知的存活节点不足两个。请先轮询集群。</translation>
         </message>
         <message>
-            <source>wrapped too often</source>
-            <translation>嵌套层数过多</translation>
+            <source>Connectivity measurement stopped</source>
+            <translation>连通性测量已停止</translation>
         </message>
         <message>
-            <source>type {0} ({1}) does not belong in a packet here</source>
-            <translation>类型 {0}（{1}）不应出现在此处的数据包中</translation>
+            <source>Measuring {1} node pairs ({0} nodes)</source>
+            <translation>正在测量 {1} 个节点对（{0} 个节点）</translation>
         </message>
         <message>
-            <source>{0} parts of a compound are cut off</source>
-            <translation>复合消息有 {0} 个部分被截断</translation>
+            <source>Node pairs: {0} reachable, {1} unreachable, {2} unknown (no response from the source node)</source>
+            <translation>节点对：{0} 个可达，{1} 个不可达，{2} 个未知（源节点无响应）</translation>
         </message>
         <message>
-            <source>unknown compression algorithm</source>
-            <translation>未知的压缩算法</translation>
+            <source>{0}, {1} skipped (node no longer alive)</source>
+            <translation>{0}，{1} 个已跳过（节点不再存活）</translation>
         </message>
         <message>
-            <source>the compressed bytes are damaged</source>
-            <translation>压缩数据已损坏</translation>
+            <source>Cannot measure connectivity: no node responds to pings. UDP is blocked between this host and the cluster.</source>
+            <translation>无法测量连通性：没有节点响应 ping。本机与集群之间的 UDP 被阻断。</translation>
         </message>
         <message>
-            <source>the packet inflates beyond the limit</source>
-            <translation>数据包解压后超出上限</translation>
+            <source>Cannot run reverse probes: set an advertise address and port at which nodes can reach this host</source>
+            <translation>无法进行反向探测：请设置其他节点可以访问本机的通告地址和端口</translation>
         </message>
         <message>
-            <source>the stream is longer than any legal one</source>
-            <translation>流比任何合法的流都长</translation>
+            <source>Reverse probes stopped</source>
+            <translation>反向探测已停止</translation>
         </message>
         <message>
-            <source>closed before the first byte</source>
-            <translation>在第一个字节之前关闭</translation>
+            <source>No inbound pings received at {0}. A firewall or NAT is blocking them.</source>
+            <translation>{0} 未收到入站 ping，它们被防火墙或 NAT 阻断。</translation>
         </message>
         <message>
-            <source>closed in the middle of a message</source>
-            <translation>在消息中途关闭</translation>
+            <source>Invalid --hex payload: expected pairs of hexadecimal digits</source>
+            <translation>--hex 载荷无效：应为成对的十六进制数字</translation>
         </message>
         <message>
-            <source>the message is shorter than it says</source>
-            <translation>消息比其声明的短</translation>
+            <source>Invalid option {0}. Run help to list the options, or quote the text.</source>
+            <translation>选项 {0} 无效。运行 help 查看选项，或给文本加上引号。</translation>
         </message>
         <message>
-            <source>the stream is not encrypted, as we require</source>
-            <translation>流未加密，而我们要求加密</translation>
+            <source>Usage: members</source>
+            <translation>用法：members</translation>
         </message>
         <message>
-            <source>the stream is encrypted and we have no key</source>
-            <translation>流已加密，而我们没有密钥</translation>
+            <source>Usage: join [--merge] [NAME/]HOST[:PORT] ...</source>
+            <translation>用法：join [--merge] [NAME/]HOST[:PORT] ...</translation>
         </message>
         <message>
-            <source>the encrypted block is larger than the limit</source>
-            <translation>加密块超出上限</translation>
+            <source>Usage: leave</source>
+            <translation>用法：leave</translation>
         </message>
         <message>
-            <source>type {0} ({1}) does not belong in this stream</source>
-            <translation>类型 {0}（{1}）不应出现在此流中</translation>
+            <source>Invalid mode: expected observe, observe-tcp or join</source>
+            <translation>模式无效：应为 observe、observe-tcp 或 join</translation>
         </message>
         <message>
-            <source>the compress message is malformed</source>
-            <translation>compress 消息格式有误</translation>
+            <source>Usage: send [--best-effort] [--envelope] [--hex] NODE TEXT</source>
+            <translation>用法：send [--best-effort] [--envelope] [--hex] NODE TEXT</translation>
         </message>
         <message>
-            <source>the stream inflates beyond the limit</source>
-            <translation>流解压后超出上限</translation>
+            <source>Usage: broadcast [--envelope] [--hex] TEXT</source>
+            <translation>用法：broadcast [--envelope] [--hex] TEXT</translation>
         </message>
         <message>
-            <source>the stream inflates to nothing</source>
-            <translation>流解压后为空</translation>
+            <source>Usage: event [--coalesce] NAME [PAYLOAD]</source>
+            <translation>用法：event [--coalesce] NAME [PAYLOAD]</translation>
         </message>
         <message>
-            <source>the message is malformed</source>
-            <translation>消息格式有误</translation>
+            <source>Usage: ping NODE [IP[:PORT]]</source>
+            <translation>用法：ping NODE [IP[:PORT]]</translation>
         </message>
         <message>
-            <source>the user message is larger than the limit</source>
-            <translation>用户消息超出上限</translation>
+            <source>Usage: kill NODE</source>
+            <translation>用法：kill NODE</translation>
         </message>
         <message>
-            <source>the push/pull announces more nodes than the limit</source>
-            <translation>推拉同步声明的节点数超出上限</translation>
+            <source>Usage: restart NODE</source>
+            <translation>用法：restart NODE</translation>
         </message>
         <message>
-            <source>the user state is larger than the limit</source>
-            <translation>用户状态超出上限</translation>
+            <source>Usage: acknowledge [--undo] NODE</source>
+            <translation>用法：acknowledge [--undo] NODE</translation>
         </message>
         <message>
-            <source>the push/pull has fewer nodes than it says</source>
-            <translation>推拉同步的节点少于其声明的数量</translation>
+            <source>Usage: locate</source>
+            <translation>用法：locate</translation>
         </message>
         <message>
-            <source>the user state is shorter than it says</source>
-            <translation>用户状态比其声明的短</translation>
+            <source>Usage: connectivity [--yes]</source>
+            <translation>用法：connectivity [--yes]</translation>
+        </message>
+        <message>
+            <source>Invalid tag &quot;{0}&quot;: expected KEY=VALUE</source>
+            <translation>标签“{0}”无效：应为 KEY=VALUE</translation>
+        </message>
+        <message>
+            <source>Usage: tag KEY=VALUE ... (KEY= removes a tag)</source>
+            <translation>用法：tag KEY=VALUE ...（KEY= 表示移除标签）</translation>
+        </message>
+        <message>
+            <source>Usage: health</source>
+            <translation>用法：health</translation>
+        </message>
+        <message>
+            <source>Usage: verify [incoming|outgoing|both on|off]</source>
+            <translation>用法：verify [incoming|outgoing|both on|off]</translation>
+        </message>
+        <message>
+            <source>Usage: keys [list], or keys add|use|remove BASE64</source>
+            <translation>用法：keys [list]，或 keys add|use|remove BASE64</translation>
+        </message>
+        <message>
+            <source>No command entered. Run help to list the commands.</source>
+            <translation>未输入命令。运行 help 查看命令列表。</translation>
+        </message>
+        <message>
+            <source>Unknown command &quot;{0}&quot;. Run help to list the commands.</source>
+            <translation>未知命令“{0}”。运行 help 查看命令列表。</translation>
+        </message>
+        <message>
+            <source>Usage: fetch HOST[:PORT]</source>
+            <translation>用法：fetch HOST[:PORT]</translation>
+        </message>
+        <message>
+            <source>Usage: gossip [on | off]</source>
+            <translation>用法：gossip [on | off]</translation>
+        </message>
+        <message>
+            <source>Usage: doctor HOST[:PORT] [NAME]</source>
+            <translation>用法：doctor HOST[:PORT] [NAME]</translation>
+        </message>
+        <message>
+            <source>Usage: stop</source>
+            <translation>用法：stop</translation>
+        </message>
+        <message>
+            <source>Missing closing quote</source>
+            <translation>缺少右引号</translation>
+        </message>
+        <message>
+            <source>Cannot open {0} more file descriptors: {1}. Check ulimit -n.</source>
+            <translation>无法再打开 {0} 个文件描述符：{1}。请检查 ulimit -n。</translation>
+        </message>
+        <message>
+            <source>Cannot start the session: {0}</source>
+            <translation>无法启动会话：{0}</translation>
+        </message>
+        <message>
+            <source>Invalid key file {0}: {1}</source>
+            <translation>密钥文件 {0} 无效：{1}</translation>
+        </message>
+        <message>
+            <source>Invalid SWIMSCOPE_KEYS: {0}</source>
+            <translation>SWIMSCOPE_KEYS 无效：{0}</translation>
+        </message>
+        <message>
+            <source>the options are identical to those of the current run</source>
+            <translation>这些选项与当前运行的选项相同</translation>
+        </message>
+        <message>
+            <source>This network blocks traffic between its hosts (client isolation), so running external nodes may suspect each other. Use a wired network, a phone hotspot or this host as the access point.</source>
+            <translation>此网络阻断了主机之间的通信（客户端隔离），正常运行的外部节点可能会互相怀疑。请改用有线网络、手机热点，或将本机用作接入点。</translation>
+        </message>
+        <message>
+            <source>The external nodes can reach each other.</source>
+            <translation>外部节点之间可以互相连通。</translation>
+        </message>
+        <message>
+            <source>{0} of {1} pairs of external nodes cannot reach each other. Check the firewalls on their hosts.</source>
+            <translation>{1} 对外部节点中有 {0} 对互不连通。请检查其所在主机的防火墙。</translation>
+        </message>
+        <message>
+            <source>Cannot send: simulated nodes do not support envelopes.</source>
+            <translation>无法发送：模拟节点不支持信封。</translation>
+        </message>
+        <message>
+            <source>this command is not supported in a live lab</source>
+            <translation>实时实验室不支持此命令</translation>
+        </message>
+        <message>
+            <source>this command is not supported in a simulation</source>
+            <translation>模拟不支持此命令</translation>
+        </message>
+        <message>
+            <source>node {0} does not exist</source>
+            <translation>节点 {0} 不存在</translation>
+        </message>
+        <message>
+            <source>{0} is an external node; its member list is on the Member views page</source>
+            <translation>{0} 是外部节点，其成员表请见“成员视图”页</translation>
+        </message>
+        <message>
+            <source>viewpoint set to all nodes</source>
+            <translation>视角节点已设为所有节点</translation>
+        </message>
+        <message>
+            <source>viewpoint set to {0}</source>
+            <translation>视角节点已设为 {0}</translation>
+        </message>
+        <message>
+            <source>packet selection cleared</source>
+            <translation>已取消选择数据包</translation>
+        </message>
+        <message>
+            <source>the packet is no longer in flight</source>
+            <translation>数据包已不在传输中</translation>
+        </message>
+        <message>
+            <source>packet selected</source>
+            <translation>已选择数据包</translation>
+        </message>
+        <message>
+            <source>{0} is not running</source>
+            <translation>{0} 未运行</translation>
+        </message>
+        <message>
+            <source>health score {0}</source>
+            <translation>健康分 {0}</translation>
+        </message>
+        <message>
+            <source>this command requires a single node as the viewpoint</source>
+            <translation>此命令需要先选择一个视角节点</translation>
+        </message>
+        <message>
+            <source>unknown node &quot;{0}&quot;</source>
+            <translation>未知节点“{0}”</translation>
+        </message>
+        <message>
+            <source>the lab was closed</source>
+            <translation>实验室已关闭</translation>
+        </message>
+        <message>
+            <source>a saved run can be replayed only in a simulation, not in a live lab</source>
+            <translation>保存的运行只能在模拟中重放，不能用于实时实验室</translation>
+        </message>
+        <message>
+            <source>invalid application &quot;{0}&quot;: a live lab supports plain or serf</source>
+            <translation>应用“{0}”无效：实时实验室支持 plain 或 serf</translation>
+        </message>
+        <message>
+            <source>invalid bind address &quot;{0}&quot;: expected a specific IP address of this host, such as 10.0.0.5</source>
+            <translation>绑定地址“{0}”无效：应为本机的某个具体 IP 地址，如 10.0.0.5</translation>
+        </message>
+        <message>
+            <source>a live lab script can contain only setup statements; timed statements and assertions require a simulation</source>
+            <translation>实时实验室的脚本只能包含设置语句；定时语句和断言只能用于模拟</translation>
+        </message>
+        <message>
+            <source>a live lab supports at most {0} nodes, excluding external nodes</source>
+            <translation>实时实验室最多支持 {0} 个节点（不含外部节点）</translation>
+        </message>
+        <message>
+            <source>a lab supports at most {0} nodes</source>
+            <translation>实验室最多支持 {0} 个节点</translation>
+        </message>
+        <message>
+            <source>this action is available only in a simulation</source>
+            <translation>此操作仅在模拟中可用</translation>
+        </message>
+        <message>
+            <source>the packet has already been delivered; add link latency to intercept packets in a live lab</source>
+            <translation>数据包已送达；如需在实时实验室中拦截数据包，请增加链路延迟</translation>
+        </message>
+        <message>
+            <source>Live lab started. Any host on this network can join at {0} and send messages, and is visible to all nodes. Example: {1}</source>
+            <translation>实时实验室已启动。此网络中的任何主机都可以通过 {0} 加入并发送消息，且对所有节点可见。示例：{1}</translation>
+        </message>
+        <message>
+            <source>Live lab started. External nodes can join at {0}. Example: {1}</source>
+            <translation>实时实验室已启动。外部节点可通过 {0} 加入。示例：{1}</translation>
+        </message>
+        <message>
+            <source>the lab is running in real time</source>
+            <translation>实验室正在实时运行</translation>
+        </message>
+        <message>
+            <source>a live lab cannot be paused; pause individual nodes instead</source>
+            <translation>实时实验室无法暂停，只能暂停单个节点</translation>
+        </message>
+        <message>
+            <source>stepping, rewinding, speed control, branching, comparing and saving are available only in a simulation</source>
+            <translation>单步、回退、调速、分支、对比和保存仅在模拟中可用</translation>
         </message>
         <message>
             <source>sequence number</source>
@@ -2770,12 +2858,12 @@
             <translation>来自</translation>
         </message>
         <message>
-            <source>at</source>
+            <source>address</source>
             <translation>地址</translation>
         </message>
         <message>
-            <source>wants a nack</source>
-            <translation>要求否定应答</translation>
+            <source>nack requested</source>
+            <translation>请求否定应答</translation>
         </message>
         <message>
             <source>yes</source>
@@ -2794,1892 +2882,194 @@
             <translation>Incarnation</translation>
         </message>
         <message>
-            <source>unreadable</source>
-            <translation>无法解读</translation>
+            <source>metadata</source>
+            <translation>元数据</translation>
         </message>
         <message>
-            <source>why</source>
+            <source>malformed</source>
+            <translation>格式错误</translation>
+        </message>
+        <message>
+            <source>reason</source>
             <translation>原因</translation>
         </message>
         <message>
-            <source>the time of an answer stands below its question: answer at 5s</source>
-            <translation>答案的时间写在问题下面：answer at 5s</translation>
+            <source>playback resumed</source>
+            <translation>已继续播放</translation>
         </message>
         <message>
-            <source>an answer comes after its question</source>
-            <translation>答案要晚于问题</translation>
+            <source>playback paused at {0}</source>
+            <translation>播放已暂停于 {0}</translation>
         </message>
         <message>
-            <source>Two members share the name, or one moved and some have not forgotten its old place: give one of them another name if both run.</source>
-            <translation>可能两个成员重名，也可能某个成员已迁移而旧位置尚未被遗忘：若两者都在运行，请给其中一个改名。</translation>
+            <source>step completed</source>
+            <translation>单步已完成</translation>
         </message>
         <message>
-            <source>The address was taken over, or is advertised by mistake: look at the advertise addresses of both.</source>
-            <translation>该地址已被占用，或被误通告：请检查两者的通告地址。</translation>
+            <source>the speed must be between 0.1 and 100</source>
+            <translation>速度必须在 0.1 到 100 之间</translation>
         </message>
         <message>
-            <source>{0} is dead: nothing listens at {1} any more</source>
-            <translation>{0} 已失效：{1} 上已无程序监听</translation>
+            <source>speed changed</source>
+            <translation>速度已更改</translation>
         </message>
         <message>
-            <source>{0} is dead, or cut off from the others and from here</source>
-            <translation>{0} 已失效，或与其他成员及本机都已隔断</translation>
+            <source>jumped to {0}</source>
+            <translation>已跳转到 {0}</translation>
         </message>
         <message>
-            <source>{0} is dead for the others, which have forgotten its address: it could not be asked itself</source>
-            <translation>其他成员都认为 {0} 已失效，并且已忘记它的地址：无法直接询问它</translation>
+            <source>jumped to event {0}</source>
+            <translation>已跳转到第 {0} 个事件</translation>
         </message>
         <message>
-            <source>{0} is dead for all who could tell</source>
-            <translation>所有能够判断的成员都认为 {0} 已失效</translation>
+            <source>seek canceled</source>
+            <translation>已取消跳转</translation>
         </message>
         <message>
-            <source>Start {0} again, unless it is coming back just now: some list it as a member, so it is too early to remove it.</source>
-            <translation>请重新启动 {0}，除非它正在恢复：仍有成员把它列在成员表中，现在移除它为时过早。</translation>
+            <source>branch {0} does not exist</source>
+            <translation>分支 {0} 不存在</translation>
         </message>
         <message>
-            <source>Look whether the host of {0} runs and has its network; silence alone does not prove that it is gone.</source>
-            <translation>请检查 {0} 的主机是否在运行、网络是否正常；仅凭没有应答不能证明它已不在。</translation>
+            <source>switched to branch &quot;{0}&quot;</source>
+            <translation>已切换到分支“{0}”</translation>
         </message>
         <message>
-            <source>Start {0} again; if it is gone for good, nothing needs to be done: the cluster forgets it by itself.</source>
-            <translation>请重新启动 {0}；若它不会再回来，则无需处理：集群会自行将其遗忘。</translation>
+            <source>branch renamed to &quot;{0}&quot;</source>
+            <translation>分支已重命名为“{0}”</translation>
         </message>
         <message>
-            <source>Start {0} again; if it is gone for good: {1}</source>
-            <translation>请重新启动 {0}；若它不会再回来：{1}</translation>
+            <source>action undone</source>
+            <translation>操作已撤销</translation>
         </message>
         <message>
-            <source>Let {0} join {1}: it then hears of its death and refutes it.</source>
-            <translation>请让 {0} 加入 {1}：它会得知自己被判定失效，并作出反驳。</translation>
+            <source>action redone</source>
+            <translation>操作已重做</translation>
+        </message>
+        <message>
+            <source>run saved up to {0}</source>
+            <translation>已保存截至 {0} 的运行</translation>
+        </message>
+        <message>
+            <source>comparison started</source>
+            <translation>已开始对比</translation>
+        </message>
+        <message>
+            <source>comparison stopped</source>
+            <translation>已停止对比</translation>
+        </message>
+        <message>
+            <source>dissemination tracking started</source>
+            <translation>已开始跟踪传播</translation>
+        </message>
+        <message>
+            <source>started broadcasting &quot;{0}&quot;</source>
+            <translation>已开始广播“{0}”</translation>
+        </message>
+        <message>
+            <source>dissemination tracking stopped</source>
+            <translation>已停止跟踪传播</translation>
+        </message>
+        <message>
+            <source>invalid node or time range</source>
+            <translation>节点或时间范围无效</translation>
+        </message>
+        <message>
+            <source>message trace started</source>
+            <translation>已开始记录消息轨迹</translation>
+        </message>
+        <message>
+            <source>message trace stopped</source>
+            <translation>已停止记录消息轨迹</translation>
+        </message>
+        <message>
+            <source>The replay differs from the saved run: expected trace hash {0}, got {1}.</source>
+            <translation>重放结果与保存的运行不一致：轨迹哈希应为 {0}，实际为 {1}。</translation>
+        </message>
+        <message>
+            <source>The replay matches the saved run (trace hash {0}).</source>
+            <translation>重放结果与保存的运行一致（轨迹哈希 {0}）。</translation>
+        </message>
+        <message>
+            <source>canceled before completion</source>
+            <translation>未完成即被取消</translation>
+        </message>
+        <message>
+            <source>Listening on all interfaces and advertising {0}. Set an advertise address to use a different one ({1}).</source>
+            <translation>正在监听所有网络接口，通告地址为 {0}。如需使用其他地址（{1}），请设置通告地址。</translation>
+        </message>
+        <message>
+            <source>The advertise address {0} is reachable only from this host, although the local node also accepts external connections.</source>
+            <translation>本地节点也接受外部连接，但通告地址 {0} 只能从本机访问。</translation>
+        </message>
+        <message>
+            <source>This host has no network address. The local node at {0} is reachable only from this host.</source>
+            <translation>本机没有网络地址，位于 {0} 的本地节点只能从本机访问。</translation>
+        </message>
+        <message>
+            <source>{0} is a public address and no gossip key is set. Anyone can read the traffic and join the cluster.</source>
+            <translation>{0} 是公网地址，且未设置 Gossip 密钥。任何人都能读取通信内容并加入集群。</translation>
+        </message>
+        <message>
+            <source>Measuring connectivity between {0} nodes with direct and indirect probes. Swimscope is not a cluster member.</source>
+            <translation>正在通过直接和间接探测测量 {0} 个节点之间的连通性。Swimscope 不是集群成员。</translation>
+        </message>
+        <message>
+            <source>Polling member lists and pinging nodes. Swimscope is not a cluster member.</source>
+            <translation>正在轮询成员表并 ping 各节点。Swimscope 不是集群成员。</translation>
+        </message>
+        <message>
+            <source>Polling member lists over TCP. Swimscope is not a cluster member.</source>
+            <translation>正在通过 TCP 轮询成员表。Swimscope 不是集群成员。</translation>
+        </message>
+        <message>
+            <source>No node responds over UDP, so Swimscope switched to TCP only. RTT is unavailable. UDP is retried periodically.</source>
+            <translation>没有节点通过 UDP 响应，Swimscope 已切换为仅 TCP，无法测量 RTT。之后会定期重试 UDP。</translation>
+        </message>
+        <message>
+            <source>Nodes respond over UDP again, so Swimscope resumed measuring RTT.</source>
+            <translation>节点已恢复通过 UDP 响应，Swimscope 继续测量 RTT。</translation>
+        </message>
+        <message>
+            <source>{0} Swimscope has switched to that key.</source>
+            <translation>{0}Swimscope 已改用该密钥。</translation>
+        </message>
+        <message>
+            <source>This cluster uses only TCP, like Loki, Mimir, Tempo and Cortex. Pings and connectivity measurements are unavailable.</source>
+            <translation>该集群与 Loki、Mimir、Tempo 和 Cortex 一样仅使用 TCP，无法进行 ping 和连通性测量。</translation>
+        </message>
+        <message>
+            <source>Skipped {0} nodes outside the seeds&apos; subnets, because a member list can contain arbitrary addresses. To poll them, run &quot;poll --any-subnet&quot; in the console or &quot;swimscope-node status --any-subnet&quot;.</source>
+            <translation>已跳过种子节点所在子网之外的 {0} 个节点，因为成员表可能包含任意地址。如需轮询这些节点，请在控制台运行“poll --any-subnet”，或运行“swimscope-node status --any-subnet”。</translation>
+        </message>
+        <message>
+            <source>No failed node has an unknown address</source>
+            <translation>没有地址未知的失效节点</translation>
         </message>
         <message numerus="yes">
-            <source>{0} is dead for {1} at incarnation {2} and lives at {3}: it never learnt of the accusation</source>
+            <source>Querying agents for the addresses of {0} nodes</source>
             <translation>
-                <numerusform>{1} 认为 {0} 已失效（incarnation {2}），而它仍存活（incarnation {3}）：它从未得知这一指控</numerusform>
+                <numerusform>正在向 agent 查询 {0} 个节点的地址</numerusform>
             </translation>
         </message>
         <message>
-            <source>they answered there in turn</source>
-            <translation>它们在那里轮流应答</translation>
+            <source>{0} {1}</source>
+            <translation>{0} {1}</translation>
         </message>
         <message>
-            <source>{0} leads to another member each time: {1}</source>
-            <translation>{0} 每次连到不同的成员：{1}</translation>
+            <source>This command requires Join mode. Run &quot;mode join&quot; first.</source>
+            <translation>该命令需要“加入”模式。请先运行“mode join”。</translation>
         </message>
         <message>
-            <source>It is a load balancer or a name for many: ask each member at its own address to be sure who speaks.</source>
-            <translation>这是负载均衡器，或对应多台主机的名称：请按各成员自己的地址查询，以确定应答的是谁。</translation>
+            <source>Mode: {0}. State: {1} for {2}. {3}</source>
+            <translation>模式：{0}。状态：{1}，已持续 {2}。{3}</translation>
         </message>
         <message>
-            <source>Give each host an address of its own; both of them run, so remove neither.</source>
-            <translation>请为每台主机分配各自的地址；两者都在运行，因此都不要移除。</translation>
+            <source>Nothing to leave: Swimscope has not joined the cluster</source>
+            <translation>无需离开：Swimscope 未加入集群</translation>
         </message>
         <message>
-            <source>{0} was started anew as {1}</source>
-            <translation>{0} 已重新启动，现名为 {1}</translation>
-        </message>
-        <message>
-            <source>Read the log of the process at {0}, and give it a lasting name.</source>
-            <translation>请查看 {0} 上该进程的日志，并为它设置固定的名称。</translation>
-        </message>
-        <message>
-            <source>Nothing needs to be done: the cluster forgets the old name by itself.</source>
-            <translation>无需处理：集群会自行遗忘旧名称。</translation>
-        </message>
-        <message>
-            <source>{0} and {1} advertise each other&apos;s address: swap them</source>
-            <translation>{0} 与 {1} 通告了对方的地址：请将两者对调</translation>
-        </message>
-        <message>
-            <source>{0} answers at {1}, where {2} says that it is</source>
-            <translation>{0} 在 {1} 应答，而 {2} 宣称自己在那里</translation>
-        </message>
-        <message>
-            <source>Set the advertise address of each to its own.</source>
-            <translation>请把两者的通告地址各自设为自己的地址。</translation>
-        </message>
-        <message>
-            <source>the names of {0} differ in case, blanks or invisible characters only</source>
-            <translation>{0} 的名称仅在大小写、空格或不可见字符上有差别</translation>
-        </message>
-        <message>
-            <source>Check whether these are separate nodes. If they are, set distinct names, because DNS and Consul ignore case.</source>
-            <translation>请检查它们是否为不同的节点。如果是，请设置可区分的名称，因为 DNS 和 Consul 不区分大小写。</translation>
-        </message>
-        <message>
-            <source>{0} carry the same node ID</source>
-            <translation>{0} 的节点 ID 相同</translation>
-        </message>
-        <message>
-            <source>Cannot start the thread that answers pings under load: {0}</source>
-            <translation>无法启动在高负载时应答 ping 的线程：{0}</translation>
-        </message>
-        <message>
-            <source>Cannot start the session: {0}</source>
-            <translation>无法启动会话：{0}</translation>
-        </message>
-        <message>
-            <source>Cannot open {0} more file descriptors: {1}. Check ulimit -n.</source>
-            <translation>无法再打开 {0} 个文件描述符：{1}。请检查 ulimit -n。</translation>
-        </message>
-        <message>
-            <source>this host has the same IP address and refused the connection</source>
-            <translation>本机具有相同的 IP 地址，并拒绝了连接</translation>
-        </message>
-        <message>
-            <source>the ID is {0}</source>
-            <translation>该 ID 为 {0}</translation>
-        </message>
-        <message>
-            <source>Check whether these are separate agents that were started from a copied image or data directory. A renamed agent also keeps its ID. Do not delete the ID of a server: it is the server&apos;s Raft identity.</source>
-            <translation>请检查它们是否为从复制的镜像或数据目录启动的不同 agent。改名后的 agent 也会保留其 ID。不要删除服务器的 ID：它是该服务器的 Raft 身份。</translation>
-        </message>
-        <message>
-            <source>{0} lives and takes no streams: it has probably no file handles left</source>
-            <translation>{0} 存活，但不处理 TCP 连接：可能文件句柄已耗尽</translation>
-        </message>
-        <message>
-            <source>it answers pings, and says nothing to whoever connects</source>
-            <translation>它会应答 ping，但对建立的连接不作任何回应</translation>
-        </message>
-        <message>
-            <source>Check the open files of {0} and their limit (ls /proc/PID/fd, /proc/PID/limits). If the limit is reached, look for a leak or raise the limit.</source>
-            <translation>请检查 {0} 打开的文件及其上限（ls /proc/PID/fd、/proc/PID/limits）。如果已达上限，请排查泄漏或提高上限。</translation>
-        </message>
-        <message>
-            <source>{0} is pinged, but no table passes: TCP to {1} is blocked</source>
-            <translation>{0} 可以 ping 通，但成员表无法传输：到 {1} 的 TCP 受阻</translation>
-        </message>
-        <message>
-            <source>it answers pings by UDP</source>
-            <translation>它会应答 UDP ping</translation>
-        </message>
-        <message>
-            <source>Open TCP for the gossip port of {0}: without it nobody exchanges tables with it, and what gossip misses is never repaired.</source>
-            <translation>请放行 {0} 的 Gossip 端口的 TCP：否则谁都无法与它推拉同步，Gossip 漏掉的内容永远得不到补齐。</translation>
-        </message>
-        <message>
-            <source>{0} hangs: its host accepts connections, and nothing in it answers</source>
-            <translation>{0} 已挂起：其主机接受连接，但进程毫无应答</translation>
-        </message>
-        <message>
-            <source>neither a stream nor a ping is answered</source>
-            <translation>TCP 连接和 ping 均无应答</translation>
-        </message>
-        <message>
-            <source>its streams are accepted and stay silent</source>
-            <translation>它接受 TCP 连接，但始终没有数据</translation>
-        </message>
-        <message>
-            <source>Check whether the process of {0} is stopped, swapped out or blocked, or whether a proxy accepts its connections. Do not remove the node: it may still be running.</source>
-            <translation>请检查 {0} 的进程是否已暂停、被换出或阻塞，或者是否由代理接受了它的连接。不要移除该节点：它可能仍在运行。</translation>
-        </message>
-        <message>
-            <source>{0} answers over TCP, but no ping reaches it: UDP is blocked</source>
-            <translation>{0} 可通过 TCP 应答，但 ping 到不了它：UDP 受阻</translation>
-        </message>
-        <message>
-            <source>this computer&apos;s own firewall does not let us reach {0}</source>
-            <translation>本机自己的防火墙不允许我们到达 {0}</translation>
-        </message>
-        <message>
-            <source>the system refused to send: {0}</source>
-            <translation>系统拒绝发送：{0}</translation>
-        </message>
-        <message>
-            <source>Allow outgoing TCP and UDP to the gossip port in this computer&apos;s firewall; the cluster is not to blame.</source>
-            <translation>请在本机防火墙中放行发往 Gossip 端口的 TCP 和 UDP；问题不在集群。</translation>
-        </message>
-        <message>
-            <source>this computer has no network: nobody can be asked</source>
-            <translation>本机没有网络：无法查询任何成员</translation>
-        </message>
-        <message>
-            <source>nobody answers us any more: this computer is probably cut off</source>
-            <translation>已没有成员应答我们：本机可能已与网络隔断</translation>
-        </message>
-        <message>
-            <source>Look at this computer&apos;s own network, VPN and firewall first; what is shown is as old as the last answer.</source>
-            <translation>请先检查本机的网络、VPN 和防火墙；所示内容停留在最近一次应答时。</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} members were asked, and none answered</source>
-            <translation>
-                <numerusform>已询问 {0} 个成员，均无应答</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>{0} ends and starts again and again</source>
-            <translation>{0} 反复退出又启动</translation>
-        </message>
-        <message>
-            <source>its port was closed and open again {0} times in ten minutes</source>
-            <translation>其端口在十分钟内关闭又打开 {0} 次</translation>
-        </message>
-        <message>
-            <source>Read the log of {0} from before it ended.</source>
-            <translation>请查看 {0} 退出之前的日志。</translation>
-        </message>
-        <message>
-            <source>Measure the links of {0}: packets to it or from it are lost, or it is too busy to answer in time.</source>
-            <translation>请测量 {0} 的链路：它收发的数据包有丢失，或它过于繁忙，来不及应答。</translation>
-        </message>
-        <message>
-            <source>the last doubts came from {0}</source>
-            <translation>最近的怀疑来自 {0}</translation>
-        </message>
-        <message>
-            <source>{0} | {1}</source>
-            <translation>{0} | {1}</translation>
-        </message>
-        <message>
-            <source>split in two: {0}</source>
-            <translation>分裂为两组：{0}</translation>
-        </message>
-        <message>
-            <source>split in {0}: {1}</source>
-            <translation>分裂为 {0} 组：{1}</translation>
-        </message>
-        <message>
-            <source>Check the network between the groups. If they belong in one cluster and stay apart after the repair, join one node of each group to another group. Do not join separate clusters or Consul&apos;s LAN and WAN pools.</source>
-            <translation>请检查各组之间的网络。如果它们属于同一个集群且修复后仍未合并，请让每组的一个节点加入另一组。不要让不同的集群或 Consul 的 LAN 池与 WAN 池互相加入。</translation>
-        </message>
-        <message>
-            <source>{0} is cut off: it and the {1} do not hold each other alive, though all of them answer us</source>
-            <translation>{0} 被隔断：它与{1}互不认为对方存活，而它们都会应答我们</translation>
-        </message>
-        <message>
-            <source>Look at the network between {0} and the others, UDP first; it runs, so do not remove it.</source>
-            <translation>请检查 {0} 与其他成员之间的网络，先查 UDP；它仍在运行，因此不要移除它。</translation>
-        </message>
-        <message>
-            <source>{0} are gone together: they are cut off from the others and from here, or dead</source>
-            <translation>{0} 同时消失：它们与其他成员及本机都已隔断，或已失效</translation>
-        </message>
-        <message>
-            <source>none of their hosts says that its port is closed</source>
-            <translation>它们的主机都没有表示端口已关闭</translation>
-        </message>
-        <message>
-            <source>{0} could not be read: {1}</source>
-            <translation>{0}无法读取：{1}</translation>
-        </message>
-        <message>
-            <source>Where {0} of them answered before, the port refuses now: look whether their processes still run, or a firewall rejects us. The others need a while to notice a death.</source>
-            <translation>其中 {0} 个此前有应答，现在端口拒绝连接：请检查它们的进程是否仍在运行，或是否有防火墙拒绝了我们。其他成员需要一段时间才能发现死亡。</translation>
-        </message>
-        <message>
-            <source>What they say is not known, so nothing here speaks for them. If their addresses cannot be reached from here, ask from a host of the cluster or through a port-forward to each.</source>
-            <translation>它们的说法未知，因此这里的内容不代表它们。若从本机无法到达它们的地址，请从集群内的主机查询，或为每个成员设置端口转发。</translation>
-        </message>
-        <message>
-            <source>Look whether {0} runs and is not overloaded; unless it refutes, it is declared dead within seconds.</source>
-            <translation>请检查 {0} 是否在运行、是否过载；若它不反驳，几秒内就会被判定失效。</translation>
-        </message>
-        <message>
-            <source>Table exchanges with anybody who lists {0} repair this, unless they fail or an allow list refuses its address.</source>
-            <translation>与任何列出 {0} 的成员推拉同步即可修复，除非同步失败，或允许列表拒绝其地址。</translation>
-        </message>
-        <message>
-            <source>Look at the network between here and {0}, UDP first.</source>
-            <translation>请检查本机与 {0} 之间的网络，先查 UDP。</translation>
-        </message>
-        <message>
-            <source>nobody answers us any more</source>
-            <translation>已没有成员应答我们</translation>
-        </message>
-        <message>
-            <source>members answer us again</source>
-            <translation>成员恢复应答</translation>
-        </message>
-        <message>
-            <source>Use the gossip port, which {0} has on {1} unless told otherwise.</source>
-            <translation>请使用 Gossip 端口；{0} 默认为 {1}。</translation>
-        </message>
-        <message>
-            <source>Use the gossip port: Serf 7946, Consul 8301 and 8302, Nomad 4648, Alertmanager 9094.</source>
-            <translation>请使用 Gossip 端口：Serf 7946，Consul 8301 和 8302，Nomad 4648，Alertmanager 9094。</translation>
-        </message>
-        <message>
-            <source>This computer&apos;s own firewall forbids datagrams to {0}.</source>
-            <translation>本机自己的防火墙禁止向 {0} 发送数据报。</translation>
-        </message>
-        <message>
-            <source>This computer&apos;s own firewall forbids the way to {0}.</source>
-            <translation>本机自己的防火墙禁止连接 {0}。</translation>
-        </message>
-        <message>
-            <source>Allow TCP and UDP to that port in the rules for what this computer sends (nft list ruleset, iptables -L OUTPUT).</source>
-            <translation>请在本机的出站规则中放行到该端口的 TCP 和 UDP（nft list ruleset、iptables -L OUTPUT）。</translation>
-        </message>
-        <message>
-            <source>A member answers pings at {0}, and its TCP connections are closed without a byte.</source>
-            <translation>{0} 处有成员应答 ping，但 TCP 连接未返回一个字节就被关闭。</translation>
-        </message>
-        <message>
-            <source>Look for a proxy or firewall that takes TCP on this port for itself.</source>
-            <translation>请检查是否有代理服务器或防火墙截走了该端口的 TCP。</translation>
-        </message>
-        <message>
-            <source>A member answers pings at {0}, and TCP is refused there.</source>
-            <translation>{0} 处有成员应答 ping，但 TCP 被拒绝。</translation>
-        </message>
-        <message>
-            <source>A member answers pings at {0}, and TCP does not get there.</source>
-            <translation>{0} 处有成员应答 ping，但 TCP 到不了那里。</translation>
-        </message>
-        <message>
-            <source>This computer has no way to {0}: {1}.</source>
-            <translation>本机没有到 {0} 的路由：{1}。</translation>
-        </message>
-        <message>
-            <source>Check this computer&apos;s own network, its VPN and its routes.</source>
-            <translation>请检查本机的网络、VPN 和路由。</translation>
-        </message>
-        <message>
-            <source>The member at {0} lives and answers pings, and serves no stream: it may have no file handles left.</source>
-            <translation>{0} 处的成员存活并应答 ping，但不处理 TCP 连接：可能文件句柄已耗尽。</translation>
-        </message>
-        <message>
-            <source>Look at its open files and their limit (ls /proc/PID/fd, ulimit -n), and for whoever holds its connections.</source>
-            <translation>请检查它打开的文件及其上限（ls /proc/PID/fd、ulimit -n），并查明是谁占着它的连接。</translation>
-        </message>
-        <message>
-            <source>The process at {0} runs and answers a ping on a stream, and its gossip stands still: it never gives its table.</source>
-            <translation>{0} 处的进程在运行，并会应答 TCP ping，但其 Gossip 已停滞：它始终不给出成员表。</translation>
-        </message>
-        <message>
-            <source>Look at what its event handlers or its application wait for, and restart it if they do not end.</source>
-            <translation>请检查它的事件处理函数或应用在等待什么；若一直不返回，请将其重启。</translation>
-        </message>
-        <message>
-            <source>{0} looks like the RPC port of {1}, which does not gossip there.</source>
-            <translation>{0} 看起来是 {1} 的 RPC 端口，那里不使用 Gossip。</translation>
-        </message>
-        <message>
-            <source>{0} looks like another port of {1}, which does not gossip there.</source>
-            <translation>{0} 看起来是 {1} 的其他端口，那里不使用 Gossip。</translation>
-        </message>
-        <message>
-            <source>Something at {0} accepts connections and never says a word, nor does it answer pings: a process that stands still, or a proxy without a member behind it.</source>
-            <translation>{0} 处有程序接受连接却始终不发送数据，也不应答 ping：可能是停滞的进程，或背后没有成员的代理服务器。</translation>
-        </message>
-        <message>
-            <source>Look whether the process is stopped or starved; where a proxy or a port-forward is in between, reach the member directly.</source>
-            <translation>请检查该进程是否被暂停或得不到资源；若中间有代理服务器或端口转发，请直接连接该成员。</translation>
-        </message>
-        <message>
-            <source>The member at {0} expects a label and we have none.</source>
-            <translation>{0} 处的成员要求标签（label），而我们没有设置。</translation>
-        </message>
-        <message>
-            <source>Set the label of the cluster: its members are started with it.</source>
-            <translation>请设置集群的标签（label）：其成员启动时就带有它。</translation>
-        </message>
-        <message>
-            <source>The member at {0} expects another label than {1}.</source>
-            <translation>{0} 处的成员要求的标签（label）不是 {1}。</translation>
-        </message>
-        <message>
-            <source>Correct the label; it must match byte for byte.</source>
-            <translation>请更正标签（label）；它必须逐字节一致。</translation>
-        </message>
-        <message>
-            <source>{0} reads only the second of our {1} keys, and we encrypt with the first.</source>
-            <translation>{0} 只能解开我们 {1} 个密钥中的第二个，而我们用第一个加密。</translation>
-        </message>
-        <message>
-            <source>{0} reads only key {1} of our {2}, and we encrypt with the first.</source>
-            <translation>{0} 只能解开我们 {2} 个密钥中的第 {1} 个，而我们用第一个加密。</translation>
-        </message>
-        <message>
-            <source>Put that key first.</source>
-            <translation>请把该密钥放在第一位。</translation>
-        </message>
-        <message>
-            <source>The cluster at {0} is encrypted with another key than our {1}.</source>
-            <translation>{0} 处的集群所用的加密密钥不在我们的 {1} 个之中。</translation>
-        </message>
-        <message>
-            <source>What listens at {0} closes every stream without a byte: a proxy without a member behind it, or a port for something else.</source>
-            <translation>{0} 上的监听程序未返回一个字节就关闭每个连接：可能是背后没有成员的代理服务器，或是用于其他用途的端口。</translation>
-        </message>
-        <message>
-            <source>{0} and {1} advertise each other&apos;s address: {0} answers at {2}.</source>
-            <translation>{0} 与 {1} 通告了对方的地址：在 {2} 应答的是 {0}。</translation>
-        </message>
-        <message>
-            <source>Swap the advertised addresses of {0} and {1}.</source>
-            <translation>请对调 {0} 与 {1} 的通告地址。</translation>
-        </message>
-        <message>
-            <source>{0} lives at {1}, where the cluster believes {2}.</source>
-            <translation>{0} 位于 {1}，而集群认为那里是 {2}。</translation>
-        </message>
-        <message>
-            <source>Compare the advertised addresses of {0} and {1}.</source>
-            <translation>请核对 {0} 与 {1} 的通告地址。</translation>
-        </message>
-        <message>
-            <source>{0} and {1} share the address {2} and answer there in turn.</source>
-            <translation>{0} 与 {1} 共用地址 {2}，并在那里轮流应答。</translation>
-        </message>
-        <message>
-            <source>Give {0} and {1} addresses of their own.</source>
-            <translation>请为 {0} 和 {1} 分配各自的地址。</translation>
-        </message>
-        <message>
-            <source>{0} leads to another member each time: it is a load balancer&apos;s address, not a member&apos;s.</source>
-            <translation>{0} 每次连到不同的成员：这是负载均衡器的地址，不是成员的地址。</translation>
-        </message>
-        <message>
-            <source>It is good enough to begin with; to look at one member, use that member&apos;s own address.</source>
-            <translation>用它作为入口即可；若要查看某个成员，请使用该成员自己的地址。</translation>
-        </message>
-        <message>
-            <source>Upgrade or restart that member; until then every join and merge fails.</source>
-            <translation>请升级或重启该成员；在此之前，加入与合并都会失败。</translation>
-        </message>
-        <message>
-            <source>an empty push/pull, encrypted with key {0} of {1}</source>
-            <translation>空的推拉同步，用 {1} 个密钥中的第 {0} 个加密</translation>
-        </message>
-        <message>
-            <source>half a label, and later the rest</source>
-            <translation>先发送一半标签（label），随后发送其余部分</translation>
-        </message>
-        <message>
-            <source>connected, and closed when the label was whole</source>
-            <translation>已连接，标签（label）发送完整后被关闭</translation>
-        </message>
-        <message>
-            <source>{0} failed, and the cluster&apos;s tables have forgotten it</source>
-            <translation>{0} 发生故障，且各成员表已将其遗忘</translation>
-        </message>
-        <message>
-            <source>{0} was a member, and nobody lists it any more</source>
-            <translation>{0} 曾是成员，现已没有成员列出它</translation>
-        </message>
-        <message>
-            <source>{0} at {1} could not be read: {2}</source>
-            <translation>位于 {1} 的 {0} 无法读取：{2}</translation>
-        </message>
-        <message>
-            <source>{0} pings to {1} in a row were lost</source>
-            <translation>发往 {1} 的 ping 连续丢失 {0} 次</translation>
-        </message>
-        <message>
-            <source>over: {0}</source>
-            <translation>已结束：{0}</translation>
-        </message>
-        <message>
-            <source>{0} members are dead: {1}</source>
-            <translation>{0} 个成员已失效：{1}</translation>
-        </message>
-        <message>
-            <source>No member is known yet.</source>
-            <translation>尚不知道任何成员。</translation>
-        </message>
-        <message>
-            <source>{0} of {1} were asked: they answer and agree; the others are not measured.</source>
-            <translation>{1}中已询问 {0} 个：均有应答且看法一致；其余尚未测量。</translation>
-        </message>
-        <message>
-            <source>The only member answers.</source>
-            <translation>唯一的成员有应答。</translation>
-        </message>
-        <message>
-            <source>All {0} members answer.</source>
-            <translation>全部 {0} 个成员均有应答。</translation>
-        </message>
-        <message>
-            <source>All {0} members answer and agree.</source>
-            <translation>全部 {0} 个成员均有应答且看法一致。</translation>
-        </message>
-        <message>
-            <source>Nobody answers us: what is shown is old.</source>
-            <translation>没有成员应答我们：所示内容已过时。</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} (and {1} more findings)</source>
-            <translation>
-                <numerusform>{0}（另有 {1} 项诊断）</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>their status time of {0} is later than its own</source>
-            <translation>它们记录的 {0} 的状态时间晚于它自己的</translation>
-        </message>
-        <message>
-            <source>Let {0} join again: {1}</source>
-            <translation>请让 {0} 重新加入：{1}</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} hold an old order that {1} should leave, and call it leaving though it lives</source>
-            <translation>
-                <numerusform>{0} 仍保留要求 {1} 离开的旧指令，虽然它存活，却称其正在离开</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>{0} {1} is new</source>
-            <translation>新增 {0} {1}</translation>
-        </message>
-        <message>
-            <source>{0} from {1} to {2}</source>
-            <translation>{0} 由 {1} 变为 {2}</translation>
-        </message>
-        <message>
-            <source>{0} {1} is gone</source>
-            <translation>移除 {0} {1}</translation>
-        </message>
-        <message>
-            <source>{0} bytes of metadata became {1}</source>
-            <translation>元数据由 {0} 字节变为 {1} 字节</translation>
-        </message>
-        <message>
-            <source>{0} came, at {1}</source>
-            <translation>{0} 加入，位于 {1}</translation>
-        </message>
-        <message>
-            <source>{0} is {1} for {2} of {3}, and others go on denying it</source>
-            <translation>{3} 个观察者中有 {2} 个认为 {0} {1}，其他观察者一直不认同</translation>
-        </message>
-        <message>
-            <source>{0} is alive again; it was {1}</source>
-            <translation>{0} 恢复存活；此前{1}</translation>
-        </message>
-        <message>
-            <source>{0} is suspected</source>
-            <translation>{0} 被怀疑</translation>
-        </message>
-        <message>
-            <source>{0} is suspected by {1}</source>
-            <translation>{0} 被 {1} 怀疑</translation>
-        </message>
-        <message>
-            <source>{0} is dead for {1} of {2}</source>
-            <translation>{2} 个观察者中有 {1} 个认为 {0} 已失效</translation>
-        </message>
-        <message>
-            <source>{0} left</source>
-            <translation>{0} 已离开</translation>
-        </message>
-        <message>
-            <source>{0} changed its tags: {1}</source>
-            <translation>{0} 的标签（tags）有变化：{1}</translation>
-        </message>
-        <message>
-            <source>{0} moved from {1} to {2}</source>
-            <translation>{0} 由 {1} 迁移到 {2}</translation>
-        </message>
-        <message>
-            <source>Check whether an address was reused. If these nodes belong in separate clusters, set a separate label or gossip key for each cluster.</source>
-            <translation>请检查是否有地址被重复使用。如果这些节点应属于不同的集群，请为每个集群设置各自的标签或 gossip 密钥。</translation>
-        </message>
-        <message>
-            <source>Still alone, and asking again: {0} {1}</source>
-            <translation>仍然孤立，正在重新询问：{0}{1}</translation>
-        </message>
-        <message>
-            <source>Still alone, and asking again: {0}.</source>
-            <translation>仍然孤立，正在重新询问：{0}。</translation>
-        </message>
-        <message>
-            <source>We are no longer a member, and only read: {0}.</source>
-            <translation>我们不再是成员，只能读取：{0}。</translation>
-        </message>
-        <message>
-            <source>some members do not reach each other: they doubt one another in turn, and all of them answer us</source>
-            <translation>部分成员彼此无法到达：它们轮流互相怀疑，而它们都会应答我们</translation>
-        </message>
-        <message>
-            <source>doubted of late: {0}</source>
-            <translation>最近被怀疑：{0}</translation>
-        </message>
-        <message>
-            <source>Measure the links: that shows who does not reach whom. Remove nobody.</source>
-            <translation>请测量链路：这会显示谁到不了谁。不要移除任何成员。</translation>
-        </message>
-        <message>
-            <source>the network fails</source>
-            <translation>网络故障</translation>
-        </message>
-        <message>
-            <source>examined</source>
-            <translation>已检查</translation>
-        </message>
-        <message>
-            <source>it is no record of members that this program can read</source>
-            <translation>它不是本程序能读取的成员记录</translation>
-        </message>
-        <message>
-            <source>the record of members in {0} cannot be kept: {1}</source>
-            <translation>无法将成员记录保存到 {0}：{1}</translation>
-        </message>
-        <message>
-            <source>members are restarted in turn; back so far: {0}, still away: {1}</source>
-            <translation>成员正在依次重启；已恢复：{0} 个，尚未恢复：{1}</translation>
-        </message>
-        <message>
-            <source>the process at {0} ends and starts again and again, under a new name each time</source>
-            <translation>{0} 上的进程反复退出又启动，每次都用新名称</translation>
-        </message>
-        <message>
-            <source>{0} were there and do not answer any more</source>
-            <translation>{0} 曾在那里，现已不再应答</translation>
-        </message>
-        <message>
-            <source>{0} stand at one address, {1}</source>
-            <translation>{0} 列在同一地址 {1}</translation>
-        </message>
-        <message>
-            <source>One of them is probably the other&apos;s new name; who does not answer is forgotten by itself.</source>
-            <translation>其中一个可能是另一个的新名称；不应答的那个会自行被遗忘。</translation>
-        </message>
-        <message>
-            <source>{0} answers at {1} now</source>
-            <translation>现在在 {1} 应答的是 {0}</translation>
-        </message>
-        <message>
-            <source>two clusters have become one: {0} and {1}</source>
-            <translation>两个集群已合并为一个：{0} 与 {1}</translation>
-        </message>
-        <message>
-            <source>they met at {0}, where {1} was and {2} is now</source>
-            <translation>它们在 {0} 相遇：那里原是 {1}，现在是 {2}</translation>
-        </message>
-        <message>
-            <source>Check whether all these nodes belong in one cluster. If they do not, set a separate label or gossip key for each cluster.</source>
-            <translation>请检查这些节点是否都应属于同一个集群。如果不是，请为每个集群设置各自的标签或 gossip 密钥。</translation>
-        </message>
-        <message>
-            <source>{0} runs, but its gossip stands still: it never gives its table</source>
-            <translation>{0} 在运行，但其 Gossip 已停滞：它始终不给出成员表</translation>
-        </message>
-        <message>
-            <source>it answers a ping by stream, and nothing else on a stream</source>
-            <translation>它会应答 TCP ping，但对 TCP 上的其他请求一概不应答</translation>
-        </message>
-        <message>
-            <source>Check the log and a thread dump of {0} for a blocked event handler or delegate. A restart is needed only if the handler stays blocked.</source>
-            <translation>请检查 {0} 的日志和线程转储，确认是否有事件处理函数或委托被阻塞。只有在其持续阻塞时才需要重启。</translation>
-        </message>
-        <message>
-            <source>its answer stands still: not a byte within {0}</source>
-            <translation>其应答停滞：{0}内没有一个字节</translation>
-        </message>
-        <message>
-            <source>the cluster is falling apart: {0} answer us, and most others doubt them</source>
-            <translation>集群正在瓦解：{0} 会应答我们，却被大多数其他成员怀疑</translation>
-        </message>
-        <message>
-            <source>there is no cause &quot;{0}&quot;</source>
-            <translation>没有名为“{0}”的原因</translation>
-        </message>
-        <message>
-            <source>there is no contact level &quot;{0}&quot;; there are peek, tap, join</source>
-            <translation>没有接入方式“{0}”；可用的有 peek、tap、join</translation>
-        </message>
-        <message>
-            <source>that can be done in a simulation only</source>
-            <translation>只有在模拟中才能这样做</translation>
-        </message>
-        <message>
-            <source>an address</source>
-            <translation>地址</translation>
-        </message>
-        <message>
-            <source>an address is written as 10.0.0.3:7946</source>
-            <translation>地址的写法为 10.0.0.3:7946</translation>
-        </message>
-        <message>
-            <source>streams or gossip can be disabled</source>
-            <translation>可以停用 streams 或 gossip</translation>
-        </message>
-        <message>
-            <source>udp, tcp or sends can be blocked</source>
-            <translation>可以阻断 udp、tcp 或 sends</translation>
-        </message>
-        <message>
-            <source>it takes one node whose sends are blocked</source>
-            <translation>需要指定一个节点，阻断其发送</translation>
-        </message>
-        <message>
-            <source>this computer does not let a ping out</source>
-            <translation>本机不允许 ping 发出</translation>
-        </message>
-        <message>
-            <source>{0} has left the cluster, and its process goes on running</source>
-            <translation>{0} 已离开集群，但其进程仍在运行</translation>
-        </message>
-        <message>
-            <source>it answers us, and calls itself left</source>
-            <translation>它会应答我们，并称自己已离开</translation>
-        </message>
-        <message>
-            <source>Let {0} join again, or end its process.</source>
-            <translation>请让 {0} 重新加入，或结束其进程。</translation>
-        </message>
-        <message>
-            <source>they are {0}</source>
-            <translation>它们是 {0}</translation>
-        </message>
-        <message>
-            <source>If that was not meant, give each cluster a label or a key of its own.</source>
-            <translation>若非有意为之，请为每个集群设置各自的标签（label）或密钥。</translation>
-        </message>
-        <message>
-            <source>{0} is cut off from the others: it runs and answers us, and {1} of {2} do not hold it alive</source>
-            <translation>{0} 与其他成员隔断：它在运行并会应答我们，而 {2} 个成员中有 {1} 个不认为它存活</translation>
-        </message>
-        <message>
-            <source>{0} is at {1}, and says that it is at {2}</source>
-            <translation>{0} 位于 {1}，却宣称自己位于 {2}</translation>
-        </message>
-        <message>
-            <source>A translation of addresses is in the way, or the advertise address of {0} is wrong: whoever meets it anew looks for it at {1}.</source>
-            <translation>中间存在地址转换，或 {0} 的通告地址有误：新遇到它的成员会到 {1} 去找它。</translation>
-        </message>
-        <message>
-            <source>{0} doubts members that live: {1} so far</source>
-            <translation>{0} 怀疑存活的成员：目前有 {1}</translation>
-        </message>
-        <message>
-            <source>{0} doubts {1}, and that is wrong: it answers us</source>
-            <translation>{0} 怀疑 {1}，这是误判：它能应答我们</translation>
-        </message>
-        <message>
-            <source>{0} of {1} began with it</source>
-            <translation>{1}中有 {0} 次由它开始</translation>
-        </message>
-        <message>
-            <source>it doubted {0}</source>
-            <translation>它怀疑过 {0}</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} wrong doubts</source>
-            <translation>
-                <numerusform>{0} 次误判</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>{0} is a forward or a load balancer: {1} answers there, and says that it is at {2}</source>
-            <translation>{0} 是端口转发或负载均衡器：在那里应答的是 {1}，它宣称自己位于 {2}</translation>
-        </message>
-        <message>
-            <source>Ask each member at its own address to be sure who speaks.</source>
-            <translation>请按各成员自己的地址逐一询问，以确定应答者是谁。</translation>
-        </message>
-        <message>
-            <source>datagrams to {0} or from it get lost, more than elsewhere</source>
-            <translation>发往或来自 {0} 的数据报有丢失，且多于别处</translation>
-        </message>
-        <message>
-            <source>Look at the network card, the link and the load of {0}; others will suspect it now and then.</source>
-            <translation>请检查 {0} 的网卡、链路和负载；其他成员会不时怀疑它。</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} pings of ours were lost of late</source>
-            <translation>
-                <numerusform>我们最近有 {0} 个 ping 丢失</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>{0} is dead and alive in turn for the others: it is doubted again and again, and refutes each time</source>
-            <translation>在其他成员看来，{0} 时而失效、时而存活：它一再受到怀疑，每次都作出反驳</translation>
-        </message>
-        <message>
-            <source>{0} answers us, and nobody else lists it</source>
-            <translation>{0} 能应答我们，但其他成员都没有列出它</translation>
-        </message>
-        <message>
-            <source>pings to {0} are lost now and then</source>
-            <translation>发往 {0} 的 ping 不时丢失</translation>
-        </message>
-        <message>
-            <source>others lost {0} and found it again, {1} times</source>
-            <translation>其他成员与 {0} 失去联系后又恢复，共 {1} 次</translation>
-        </message>
-        <message>
-            <source>pings between it and {0} others fail, and those to more others pass</source>
-            <translation>它与另外 {0} 个成员之间的 ping 失败，与更多其他成员之间的则成功</translation>
-        </message>
-        <message>
-            <source>{0} says that it is at {1}, and answers at {2}</source>
-            <translation>{0} 宣称自己位于 {1}，却在 {2} 应答</translation>
-        </message>
-        <message>
-            <source>one address is given to {0} hosts: {1} are both at {2}</source>
-            <translation>同一地址分配给了 {0} 台主机：{1} 都位于 {2}</translation>
-        </message>
-        <message>
-            <source>read off the numbers of its pings</source>
-            <translation>根据其 ping 的序号得出</translation>
-        </message>
-        <message>
-            <source>Finish the change of keys, if one is under way.</source>
-            <translation>若正在更换密钥，请将其完成。</translation>
-        </message>
-        <message>
-            <source>Install the key of the others on {0}; the process runs, so do not remove it.</source>
-            <translation>请在 {0} 上安装其他成员的密钥；该进程仍在运行，请勿将其移除。</translation>
-        </message>
-        <message>
-            <source>our key number {0} opens what {1} sent</source>
-            <translation>我们的第 {0} 个密钥能解开 {1} 发送的内容</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} write with another key than {1}</source>
-            <translation>
-                <numerusform>{0} 使用的密钥与{1}不同</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} have not learnt the key with which the others write, and read nobody</source>
-            <translation>
-                <numerusform>{0} 尚未获知其他成员所用的密钥，无法读取任何成员的消息</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>two clusters have probably become one: {0} and {1}</source>
-            <translation>两个集群可能已合并为一个：{0} 与 {1}</translation>
-        </message>
-        <message>
-            <source>these are {0} clusters that know nothing of each other</source>
-            <translation>这是 {0} 个互不知晓的集群</translation>
-        </message>
-        <message>
-            <source>Look at each of them by itself.</source>
-            <translation>请分别查看它们。</translation>
-        </message>
-        <message>
-            <source>{0} are gone together: they are cut off from the others, or dead</source>
-            <translation>{0} 同时消失：它们与其他成员都已隔断，或已失效</translation>
-        </message>
-        <message>
-            <source>{0} does not list {1}, whom the others hold alive</source>
-            <translation>{0} 的成员表中没有 {1}，而其他成员认为它存活</translation>
-        </message>
-        <message>
-            <source>Let {0} join again, and look whether table exchanges with it fail.</source>
-            <translation>请让 {0} 重新加入，并检查与它的推拉同步是否失败。</translation>
-        </message>
-        <message>
-            <source>{0} answers us, and has left for {1} of {2}</source>
-            <translation>{0} 会应答我们，但 {2}中有 {1} 个认为它已离开</translation>
-        </message>
-        <message>
-            <source>{0} is {1} for all again</source>
-            <translation>对所有成员来说，{0} 又是{1}</translation>
-        </message>
-        <message>
-            <source>The file {0} is left as it is, and nobody is remembered: {1}.</source>
-            <translation>文件 {0} 保持原样，没有记住任何成员：{1}。</translation>
-        </message>
-        <message>
-            <source>left without a word: our name belongs to {0}</source>
-            <translation>已离开，未告知其他成员：我们的名称属于 {0}</translation>
-        </message>
-        <message>
-            <source>every pair was asked, and no ping passes from one group to another</source>
-            <translation>已询问每一对成员，组与组之间没有任何 ping 能通过</translation>
-        </message>
-        <message>
-            <source>whoever reaches several groups carries their gossip across, so that they doubt each other by turns</source>
-            <translation>能到达多个组的成员会在它们之间传递 Gossip，因此它们轮流互相怀疑</translation>
-        </message>
-        <message>
-            <source>Find what cuts the network between them.</source>
-            <translation>请找出是什么切断了它们之间的网络。</translation>
-        </message>
-        <message>
-            <source>where they are is not known to us, so they were not asked: agents may remember it</source>
-            <translation>我们不知道它们的地址，因此没有询问它们：agent 可能还记得</translation>
-        </message>
-        <message>
-            <source>nobody is gone whose address is not known</source>
-            <translation>没有既失去联系又地址未知的成员</translation>
-        </message>
-        <message numerus="yes">
-            <source>agents are asked where {0} members are</source>
-            <translation>
-                <numerusform>正在向 agent 询问 {0} 个成员的地址</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>find takes no arguments</source>
-            <translation>find 不需要参数</translation>
-        </message>
-        <message>
-            <source>asked {0}</source>
-            <translation>已询问 {0}</translation>
-        </message>
-        <message>
-            <source>{0} is looked for at {1}</source>
-            <translation>正在 {1} 查找 {0}</translation>
-        </message>
-        <message>
-            <source>just over, unless it comes back: {0}</source>
-            <translation>刚刚结束，除非再次出现：{0}</translation>
-        </message>
-        <message>
-            <source>Wait a little: if it does not come back, this goes by itself.</source>
-            <translation>请稍等片刻：如果不再出现，这条诊断会自行消失。</translation>
-        </message>
-        <message>
-            <source>If nobody restarts it, look at its host and its log now: unless it is back within seconds, it is reported as dead.</source>
-            <translation>如果没有人在重启它，请立即查看其主机和日志：若几秒内没有恢复，它将被报告为失效。</translation>
-        </message>
-        <message>
-            <source>{0} went away a moment ago: it died, or is being restarted</source>
-            <translation>{0} 刚刚失去联系：它已失效，或正在重启</translation>
-        </message>
-        <message>
-            <source>{0} answers at {1}, and calls each its own address: these are several processes with one name</source>
-            <translation>{0} 在 {1} 都有应答，并且都称其为自己的地址：这是同名的多个进程</translation>
-        </message>
-        <message>
-            <source>Give each of them a name of its own.</source>
-            <translation>请给它们各取一个名称。</translation>
-        </message>
-        <message>
-            <source>{0}, and nobody could be read at {1}.</source>
-            <translation>{0}，而在 {1} 处读取不到成员。</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} members answer</source>
-            <translation>
-                <numerusform>{0} 个成员有应答</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} run {1} among {2}: two clusters have merged</source>
-            <translation>
-                <numerusform>{0} 运行的是 {1}，却处在 {2} 之中：两个集群已经合并</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>{0} is a folder</source>
-            <translation>{0} 是一个文件夹</translation>
-        </message>
-        <message>
-            <source>{0} is a device</source>
-            <translation>{0} 是一个设备</translation>
-        </message>
-        <message>
-            <source>{0} cannot be read: {1}</source>
-            <translation>无法读取 {0}：{1}</translation>
-        </message>
-        <message>
-            <source>{0} has more than {1} bytes</source>
-            <translation>{0} 超过 {1} 字节</translation>
-        </message>
-        <message>
-            <source>{0} is no text</source>
-            <translation>{0} 不是文本</translation>
-        </message>
-        <message>
-            <source>{0} members outside of the seeds&apos; networks were not asked, because tables can send us to anybody. &quot;sweep everywhere&quot; in the console asks them, and so does swimscope-node sweep --everywhere.</source>
-            <translation>种子节点所在网络之外的 {0} 个成员未被询问，因为成员表可以把我们引向任何人。在控制台用“sweep everywhere”可以询问它们，也可以用 swimscope-node sweep --everywhere。</translation>
-        </message>
-        <message>
-            <source>only a member can do that: join the cluster first, with &quot;contact join&quot;</source>
-            <translation>只有成员才能这样做：请先用“contact join”加入集群</translation>
-        </message>
-        <message>
-            <source>contact is peek, tap or join</source>
-            <translation>contact 的取值是 peek、tap 或 join</translation>
-        </message>
-        <message>
-            <source>No member has answered yet. They are asked again and again.</source>
-            <translation>尚无成员应答，正在反复询问。</translation>
-        </message>
-        <message>
-            <source>Members answer. Nobody lists us yet.</source>
-            <translation>成员有应答，但还没有谁列出我们。</translation>
-        </message>
-        <message>
-            <source>We are a member. Whether others list us is not measured.</source>
-            <translation>我们是成员，但其他成员是否列出我们尚未测量。</translation>
-        </message>
-        <message>
-            <source>{0} of {1} list us as alive.</source>
-            <translation>{1}中有 {0} 个把我们列为存活。</translation>
-        </message>
-        <message>
-            <source>Consul rejects the local node. Check its tags: a node with a role tag needs a matching dc tag, and the WAN pool admits only servers.</source>
-            <translation>Consul 拒绝了本地节点。请检查其标签：带有 role 标签的节点需要匹配的 dc 标签，而 WAN 池只接纳服务器。</translation>
-        </message>
-        <message>
-            <source>Members answer, and none lists us: {0} takes in only its own servers and agents. Read this cluster without joining it.</source>
-            <translation>成员有应答，但没有谁列出我们：{0} 只接纳自己的服务器和 agent。请只读取该集群，不要加入。</translation>
-        </message>
-        <message>
-            <source>Members answer, and none lists us: an allow list, another protocol version or a rule of theirs keeps us out. Read this cluster without joining it.</source>
-            <translation>成员有应答，但没有谁列出我们：允许列表、协议版本不同或其自身规则将我们拒之门外。请只读取该集群，不要加入。</translation>
-        </message>
-        <message>
-            <source>Nobody else is alive for us. The seeds and the last known members are asked again until one answers.</source>
-            <translation>在我们看来没有其他成员存活。将反复询问种子节点和最后已知的成员，直到有应答。</translation>
-        </message>
-        <message>
-            <source>Nobody else is here. Others join at {0}.</source>
-            <translation>这里没有其他成员。其他成员可通过 {0} 加入。</translation>
-        </message>
-        <message>
-            <source>This computer has no network. We join again by ourselves when it has one.</source>
-            <translation>本机没有网络。网络恢复后会自动重新加入。</translation>
-        </message>
-        <message>
-            <source>The others are told that we go.</source>
-            <translation>正在告知其他成员我们要离开。</translation>
-        </message>
-        <message>
-            <source>The others know that we have left.</source>
-            <translation>其他成员已知道我们离开。</translation>
-        </message>
-        <message>
-            <source>Nothing is announced to the cluster.</source>
-            <translation>不向集群宣告任何内容。</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} members that were read</source>
-            <translation>
-                <numerusform>已读取的 {0} 个成员</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>We read and ping. Nothing is announced to the cluster.</source>
-            <translation>我们读取并发送 ping，不向集群宣告任何内容。</translation>
-        </message>
-        <message>
-            <source>We only read. Nothing is announced to the cluster.</source>
-            <translation>我们只读取，不向集群宣告任何内容。</translation>
-        </message>
-        <message>
-            <source>that is the contact level already</source>
-            <translation>当前已经是这一接入方式</translation>
-        </message>
-        <message>
-            <source>we join the cluster</source>
-            <translation>正在加入集群</translation>
-        </message>
-        <message>
-            <source>nothing is announced to the cluster</source>
-            <translation>不向集群宣告任何内容</translation>
-        </message>
-        <message>
-            <source>This computer has moved from {0} to {1}: we leave under the old address and join under the new one.</source>
-            <translation>本机已从 {0} 移到 {1}：我们以旧地址离开，再以新地址加入。</translation>
-        </message>
-        <message>
-            <source>there is no dialect &quot;{0}&quot;; they are auto, plain, serf and alertmanager</source>
-            <translation>没有“{0}”这种方言；可用的有 auto、plain、serf 和 alertmanager</translation>
-        </message>
-        <message>
-            <source>&quot;{0}&quot; is not an address of a member, {1}; write HOST, HOST:PORT or NAME/HOST:PORT</source>
-            <translation>“{0}”不是成员的地址，{1}；请写成 HOST、HOST:PORT 或 NAME/HOST:PORT</translation>
-        </message>
-        <message>
-            <source>{0} is accused at incarnation {1}, the highest there is: no refutation is possible. It is held dead until all have forgotten it; under another name it is a member at once.</source>
-            <translation>{0} 在最高的 incarnation {1} 上受到指控：无法反驳。它会被视为失效，直到所有成员将其遗忘；换一个名称则可立即成为成员。</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} members are not shown: their names or their metadata are longer than any real one</source>
-            <translation>
-                <numerusform>有 {0} 个成员未显示：它们的名称或元数据比任何真实的都长</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>that is HTTP, and not memberlist</source>
-            <translation>这是 HTTP，不是 memberlist</translation>
-        </message>
-        <message>
-            <source>that is TLS, and not memberlist</source>
-            <translation>这是 TLS，不是 memberlist</translation>
-        </message>
-        <message>
-            <source>that is SSH, and not memberlist</source>
-            <translation>这是 SSH，不是 memberlist</translation>
-        </message>
-        <message>
-            <source>more than {0} messages in one datagram</source>
-            <translation>一个数据报中超过 {0} 条消息</translation>
-        </message>
-        <message>
-            <source>the seeds are asked once more</source>
-            <translation>再次询问种子节点</translation>
-        </message>
-        <message>
-            <source>a gossip key has 16, 24 or 32 bytes, key {0} has {1}</source>
-            <translation>Gossip 密钥为 16、24 或 32 字节，第 {0} 个密钥有 {1} 字节</translation>
-        </message>
-        <message>
-            <source>a gossip key is written in base64 or hex, key {0} is not</source>
-            <translation>Gossip 密钥以 base64 或十六进制书写，第 {0} 个密钥不是</translation>
-        </message>
-        <message>
-            <source>this computer has no network interface &quot;{0}&quot;</source>
-            <translation>本机没有网络接口“{0}”</translation>
-        </message>
-        <message>
-            <source>Put that key first, before the others drop the first one.</source>
-            <translation>请在其他成员弃用第一个密钥之前，把该密钥放到首位。</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} encrypt with the first of our keys, and {1} with number {2}</source>
-            <translation>
-                <numerusform>{0} 用我们的第一个密钥加密，而{1}用第 {2} 个</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} still encrypt with the old key, {1} with the new one</source>
-            <translation>
-                <numerusform>{0} 仍用旧密钥加密，{1}已用新密钥</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Members still hold our name for {0}. They forget it about a minute after it has gone there, and then we are in.</source>
-            <translation>成员仍认为我们的名称属于 {0}。那里消失约一分钟后它们会将其遗忘，届时我们即可加入。</translation>
-        </message>
-        <message>
-            <source>{0} We go on with that key.</source>
-            <translation>{0}我们改用该密钥继续。</translation>
-        </message>
-        <message>
-            <source>they were not asked themselves: a sweep does that</source>
-            <translation>它们自身未被询问：巡检时才会询问</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} say of the others: {1}</source>
-            <translation>
-                <numerusform>{0} 对其他成员的看法：{1}</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>it is a web address; leave out what stands before the host</source>
-            <translation>这是网址；请去掉主机名之前的部分</translation>
-        </message>
-        <message>
-            <source>Connect without a key.</source>
-            <translation>请不带密钥连接。</translation>
-        </message>
-        <message>
-            <source>{0} of {1} answer, and {2} was asked in vain.</source>
-            <translation>{1}中有 {0} 个有应答，{2} 未应答。</translation>
-        </message>
-        <message>
-            <source>Look whether they run: if not, start them again; if they do, find what cuts the network between them and the others.</source>
-            <translation>请查看它们是否在运行：若没有，请重新启动；若在运行，请查明是什么切断了它们与其他成员之间的网络。</translation>
-        </message>
-        <message>
-            <source>Finish the rollout on the cluster, or connect without the key meanwhile.</source>
-            <translation>请让集群全部启用加密，或暂时不带密钥连接。</translation>
-        </message>
-        <message>
-            <source>Upgrade or reconfigure {0}; a dead one blocks until it is forgotten.</source>
-            <translation>请升级或重新配置 {0}；已失效的成员在被遗忘之前会一直造成阻碍。</translation>
-        </message>
-        <message>
-            <source>Its members can be read and not joined: they take no datagrams.</source>
-            <translation>可以读取其成员，但不能加入：它们不接受数据报。</translation>
-        </message>
-        <message>
-            <source>silence {0} of organisation {1} ({2})</source>
-            <translation>组织 {1} 的静默规则 {0}（{2}）</translation>
-        </message>
-        <message>
-            <source>{0}: Prometheus&apos; Alertmanager</source>
-            <translation>{0}：Prometheus 的 Alertmanager</translation>
-        </message>
-        <message>
-            <source>{0}: Grafana&apos;s organisation {1}</source>
-            <translation>{0}：Grafana 的组织 {1}</translation>
-        </message>
-        <message>
-            <source>on one side {0}, on the other {1}: they gossip with each other and share nothing, for their silences and notifications are of different organisations</source>
-            <translation>一边是 {0}，另一边是 {1}：它们互相传播 Gossip，却不共享任何内容，因为其静默规则和通知属于不同的组织</translation>
-        </message>
-        <message>
-            <source>Expect every notification from each of them. Replicas that should act as one need the same organisations, and Grafana&apos;s never share with Prometheus&apos; Alertmanagers: give each kind a cluster of its own.</source>
-            <translation>每一方都会各自发出全部通知。应当协同工作的副本需要相同的组织，而 Grafana 的 Alertmanager 从不与 Prometheus 的共享：请让每一类各自组成集群。</translation>
-        </message>
-        <message>
-            <source>This cluster speaks over TCP only, as Loki, Mimir, Tempo and Cortex do: pings and links are not measured.</source>
-            <translation>该集群只通过 TCP 通信，如 Loki、Mimir、Tempo 和 Cortex：ping 和链路未测量。</translation>
-        </message>
-        <message>
-            <source>links are measured by datagrams, and this cluster takes none</source>
-            <translation>链路通过数据报测量，而该集群不接受数据报</translation>
-        </message>
-        <message>
-            <source>We ping {0} members and have them ping each other. Nothing is announced to the cluster.</source>
-            <translation>我们正在 ping {0} 个成员，并让它们互相 ping。不向集群宣告任何内容。</translation>
-        </message>
-        <message>
-            <source>at Peek we only read, and this sends {0} datagrams to {1} members, who then ping each other; &quot;links --yes&quot; goes on, and after &quot;contact tap&quot; nobody asks</source>
-            <translation>Peek 方式只读取，而此操作会向 {1} 个成员发送 {0} 个数据报，随后它们会互相 ping；输入“links --yes”继续，输入“contact tap”之后不再询问</translation>
-        </message>
-        <message>
-            <source>event wants a name: event [--coalesce] NAME [PAYLOAD]</source>
-            <translation>event 需要名称：event [--coalesce] NAME [PAYLOAD]</translation>
-        </message>
-        <message>
-            <source>links takes no argument but --yes</source>
-            <translation>links 除 --yes 外不接受参数</translation>
-        </message>
-        <message>
-            <source>there is nobody else to tell</source>
-            <translation>没有其他节点可以告知</translation>
-        </message>
-        <message>
-            <source>sent to {0} of {1} other members</source>
-            <translation>已发给其他 {1} 个成员中的 {0} 个</translation>
-        </message>
-        <message>
-            <source>{0}; memberlist does not pass it on</source>
-            <translation>{0}；memberlist 不会继续转发</translation>
-        </message>
-        <message>
-            <source>{0}; only nodes of Swimscope pass it on</source>
-            <translation>{0}；只有 Swimscope 的节点会继续转发</translation>
-        </message>
-        <message>
-            <source>{0}, and these pass it on</source>
-            <translation>{0}，它们会继续转发</translation>
-        </message>
-        <message>
-            <source>dropped from the full queue; {0}</source>
-            <translation>被挤出已满的队列；{0}</translation>
-        </message>
-        <message numerus="yes">
-            <source>sent to all {0} other members</source>
-            <translation>
-                <numerusform>已发给其他全部 {0} 个成员</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>the name {0} is taken by {1}, so nobody lists us</source>
-            <translation>名称 {0} 已被 {1} 占用，因此没有成员列出我们</translation>
-        </message>
-        <message>
-            <source>Join under another name.</source>
-            <translation>请换一个名称加入。</translation>
-        </message>
-        <message>
-            <source>The name {0} is taken by {1}. Join under another name.</source>
-            <translation>名称 {0} 已被 {1} 占用。请换一个名称加入。</translation>
-        </message>
-        <message>
-            <source>a trace is made</source>
-            <translation>正在生成时空图</translation>
-        </message>
-        <message>
-            <source>no trace is made</source>
-            <translation>没有生成时空图</translation>
-        </message>
-        <message>
-            <source>one intervention is about one host</source>
-            <translation>一次干预只针对一个主机</translation>
-        </message>
-        <message>
-            <source>interventions stand in the order in which they were done</source>
-            <translation>干预须按执行的先后排列</translation>
-        </message>
-        <message>
-            <source>&quot;{0}&quot; is on its way</source>
-            <translation>已开始传播消息“{0}”</translation>
-        </message>
-        <message>
-            <source>there were {0} interventions in this run, which is all it remembers</source>
-            <translation>这次运行已被干预 {0} 次，这是它能记住的上限</translation>
-        </message>
-        <message>
-            <source>a run has at most {0} interventions</source>
-            <translation>一次运行最多可干预 {0} 次</translation>
-        </message>
-        <message>
-            <source>no gossip message</source>
-            <translation>不是 Gossip 消息</translation>
-        </message>
-        <message>
-            <source>a gossip message can not be read: {0}</source>
-            <translation>一条 Gossip 消息无法读取：{0}</translation>
-        </message>
-        <message>
-            <source>the name {0} is taken by {1}: join under another name</source>
-            <translation>名称 {0} 已被 {1} 占用：请换一个名称加入</translation>
-        </message>
-        <message>
-            <source>The name {0} is taken by {1}, so we join as {2}.</source>
-            <translation>名称 {0} 已被 {1} 占用，因此我们以 {2} 的名称加入。</translation>
-        </message>
-        <message>
-            <source>We have not joined, and only read: {0}.</source>
-            <translation>我们没有加入，只读取：{0}。</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} {1}, all of them Swimscopes, ended without leaving.</source>
-            <translation>
-                <numerusform>{0}{1}（Swimscope）未离开集群就已结束。</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>{0} knows {1} at incarnation {2}, not {3}</source>
-            <translation>{0} 知道的 {1} 是 incarnation {2}，不是 {3}</translation>
-        </message>
-        <message>
-            <source>no probe of {0} ever failed</source>
-            <translation>对 {0} 的探测从未失败</translation>
-        </message>
-        <message>
-            <source>{0} was the first to probe {1} in vain</source>
-            <translation>最先探测 {1} 而得不到应答的是 {0}</translation>
-        </message>
-        <message>
-            <source>{0} of {1} helpers sent a nack about {2}</source>
-            <translation>{1} 个协助节点中有 {0} 个就 {2} 发来否定应答（nack）</translation>
-        </message>
-        <message>
-            <source>the health score of {0} is {1}</source>
-            <translation>{0} 的健康分是 {1}</translation>
-        </message>
-        <message numerus="yes">
-            <source>only {0} deaths of running nodes were declared</source>
-            <translation>
-                <numerusform>只有 {0} 次误判运行中的节点失效</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>nacks are counted: nacks 3 of 3</source>
-            <translation>否定应答要计数：nacks 3 of 3</translation>
-        </message>
-        <message>
-            <source>the views are map, space-time, compare, dissemination and beliefs</source>
-            <translation>视图有 map、space-time、compare、dissemination 和 beliefs</translation>
-        </message>
-        <message>
-            <source>a speed</source>
-            <translation>速度</translation>
-        </message>
-        <message>
-            <source>a speed is a number from 0.1 to 100</source>
-            <translation>速度是 0.1 到 100 之间的数</translation>
-        </message>
-        <message>
-            <source>an event is a node and alive, suspect, dead or left</source>
-            <translation>事件由一个节点和 alive、suspect、dead 或 left 组成</translation>
-        </message>
-        <message>
-            <source>only what is shown can wait for an event, not what is done</source>
-            <translation>只有展示的内容可以等待事件，执行的操作不行</translation>
-        </message>
-        <message>
-            <source>a caption says when: caption at 5s TEXT, or caption when n-0003 suspect TEXT</source>
-            <translation>字幕要说明时间：caption at 5s TEXT，或 caption when n-0003 suspect TEXT</translation>
-        </message>
-        <message>
-            <source>this stands below a task</source>
-            <translation>这一行要写在 task 下面</translation>
-        </message>
-        <message>
-            <source>a solution says when: solve at 5s kill n-0003</source>
-            <translation>解法要说明时间：solve at 5s kill n-0003</translation>
-        </message>
-        <message>
-            <source>this stands below a choice</source>
-            <translation>这一行要写在一个选项下面</translation>
-        </message>
-        <message>
-            <source>this is so, and the choice is not &quot;right&quot;</source>
-            <translation>事实如此，但这个选项不是“right”</translation>
-        </message>
-        <message>
-            <source>unless that is refuted, it will be declared dead in {0}</source>
-            <translation>若无反驳，它将在 {0}后被判定失效</translation>
-        </message>
-        <message>
-            <source>{0} suspects {1}, which is suspect or dead in a table that it got</source>
-            <translation>{0} 怀疑 {1}，因为它收到的一份成员表把 {1} 列为可疑或失效</translation>
-        </message>
-        <message>
-            <source>{0} suspects {1}: no ack within {2}, and nobody else to ask</source>
-            <translation>{0} 怀疑 {1}：{2}内没有应答，也没有其他节点可以询问</translation>
-        </message>
-        <message>
-            <source>{0}, no answer by TCP</source>
-            <translation>{0}，通过 TCP 也没有应答</translation>
-        </message>
-        <message>
-            <source>{0} now suspects {1} by itself too</source>
-            <translation>{0} 自己现在也怀疑 {1}</translation>
-        </message>
-        <message>
-            <source>{0} hears that {1} suspects {2} too</source>
-            <translation>{0} 得知 {1} 也怀疑 {2}</translation>
-        </message>
-        <message>
-            <source>{0}; unless that is refuted, it will be declared dead in {1}</source>
-            <translation>{0}；若无反驳，它将在 {1}后被判定失效</translation>
-        </message>
-        <message>
-            <source>{0} takes its suspicion back: {1} refuted it with incarnation {2}</source>
-            <translation>{0} 撤回怀疑：{1} 以 incarnation {2} 作出反驳</translation>
-        </message>
-        <message>
-            <source>{0} says goodbye and leaves</source>
-            <translation>{0} 告别并离开</translation>
-        </message>
-        <message>
-            <source>{0} has new metadata, and tells them at incarnation {1}</source>
-            <translation>{0} 有了新的元数据，并以 incarnation {1} 宣告</translation>
-        </message>
-        <message>
-            <source>{0} forgets {1}, which has been dead or gone for more than {2}</source>
-            <translation>{0} 忘记 {1}：它失效或离开已超过 {2}</translation>
-        </message>
-        <message>
-            <source>{0} got an ack from {1} after {2}</source>
-            <translation>{0} 在 {2}后收到 {1} 的应答</translation>
-        </message>
-        <message>
-            <source>{0} got an ack from {1} after more than {2}, when helpers had been asked</source>
-            <translation>{0} 在 {2}以后才收到 {1} 的应答，那时已请协助节点帮忙</translation>
-        </message>
-        <message>
-            <source>{0} got an answer from {1} by TCP only, which will do</source>
-            <translation>{0} 只通过 TCP 收到 {1} 的应答，这也算数</translation>
-        </message>
-        <message>
-            <source>{0} got no answer from {1} until the end of the probe, and there was nobody else to ask</source>
-            <translation>直到探测结束，{0} 都没有收到 {1} 的应答，也没有其他节点可以询问</translation>
-        </message>
-        <message numerus="yes">
-            <source>unless that is refuted, it will be declared dead in {0}, in {1} if {2} others agree</source>
-            <translation>
-                <numerusform>若无反驳，它将在 {0}后被判定失效；如果另有 {2} 个节点确认，则在 {1}后</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} suspects {1}: no ack within {2}, none by way of {3} helpers</source>
-            <translation>
-                <numerusform>{0} 怀疑 {1}：{2}内没有应答，请 {3} 个协助节点代为 ping 也没有</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} got no answer from {1} until the end of the probe; {2} of {3} helpers said in time that they got none either</source>
-            <translation>
-                <numerusform>直到探测结束，{0} 都没有收到 {1} 的应答；{3} 个协助节点中有 {2} 个及时发回否定应答</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>{0} members came at once: somebody started them, or two clusters have become one</source>
-            <translation>{0} 个成员同时加入：有人启动了它们，或是两个集群合并为一个</translation>
-        </message>
-        <message>
-            <source>This computer has no network, so nobody was told that we leave: the others see us fail.</source>
-            <translation>本机没有网络，因此没有告知任何节点我们离开：其他节点会认为我们失效。</translation>
-        </message>
-        <message>
-            <source>We hear nobody any more: we join anew, and accuse nobody when we are back.</source>
-            <translation>收不到任何节点的消息：我们会重新加入，恢复后不会指控任何节点。</translation>
-        </message>
-        <message>
-            <source>{0} known, none asked: nothing is measured.</source>
-            <translation>已知 {0}，尚未询问任何一个：没有任何测量结果。</translation>
-        </message>
-        <message>
-            <source>{0} is held dead by {1} of {2} at the highest incarnation there is: no refutation is possible</source>
-            <translation>{2}中有 {1} 个认为 {0} 已失效，所据为最高的 incarnation：无法反驳</translation>
-        </message>
-        <message>
-            <source>the tag role={0} makes the others take us for one of their servers: they may count us as a voter and send us their clients. --allow-server-tags is for whoever means that</source>
-            <translation>标签 role={0} 会让其他成员把我们当作它们的服务器：可能把我们计为投票者，并把客户端引向我们。如确有此意，请使用 --allow-server-tags</translation>
-        </message>
-        <message>
-            <source>This network keeps its computers apart (client isolation), so guests may accuse each other although they run: take a cable, a phone&apos;s hotspot, or this computer as the access point</source>
-            <translation>该网络把各台计算机隔开（客户端隔离），所以来宾虽在运行，却可能互相指控：请改用网线、手机热点，或以本机作为接入点</translation>
-        </message>
-        <message>
-            <source>The guests reach each other</source>
-            <translation>来宾之间可以互相连通</translation>
-        </message>
-        <message>
-            <source>{0} of {1} pairs of guests do not reach each other, which a firewall on one of their computers can do</source>
-            <translation>{1} 对来宾中有 {0} 对互不连通，其中某台计算机的防火墙就可能造成这种情况</translation>
-        </message>
-        <message>
-            <source>{0} is a program from outside: what it believes stands in Beliefs</source>
-            <translation>{0} 是外部程序：它的看法见“成员视图”页</translation>
-        </message>
-        <message>
-            <source>a live lab listens on one address of this computer, such as 10.0.0.5, not {0}</source>
-            <translation>实时实验室监听本机的一个地址，如 10.0.0.5，而不是 {0}</translation>
-        </message>
-        <message>
-            <source>Real nodes on real sockets, in real time. Whoever is in this network can join at {0}, send messages, and is seen by all, for example: {1}</source>
-            <translation>真实节点、真实套接字、实时运行。本网络中的任何人都可以经 {0} 加入、发送消息，并被所有成员看到，例如：{1}</translation>
-        </message>
-        <message>
-            <source>Nobody could be read at {0}.</source>
-            <translation>在 {0} 处读取不到成员。</translation>
-        </message>
-        <message>
-            <source>Whether members can ping this computer is not measured.</source>
-            <translation>未测量成员能否 ping 到本机。</translation>
-        </message>
-        <message>
-            <source>It can ping this computer, as members must.</source>
-            <translation>它能 ping 到本机，加入集群需要这一点。</translation>
-        </message>
-        <message>
-            <source>It cannot ping this computer: address translation or a firewall is in between. Members would accuse us all the time if we joined: read the cluster instead.</source>
-            <translation>它无法 ping 到本机：中间有地址转换或防火墙。如果加入，成员会不断指控我们：请只读取该集群。</translation>
-        </message>
-        <message>
-            <source>Let UDP in before you join.</source>
-            <translation>加入之前请先放行 UDP。</translation>
-        </message>
-        <message>
-            <source>UDP: asked to ping us at {0}: it did after {1}</source>
-            <translation>UDP：请它 ping 本机 {0}：{1} 后收到</translation>
-        </message>
-        <message>
-            <source>UDP: asked to ping us at {0}: no ping came to {1} requests</source>
-            <translation>UDP：请它 ping 本机 {0}：{1} 次请求均未收到 ping</translation>
-        </message>
-        <message>
-            <source>{0}, {1} for {2}. {3}</source>
-            <translation>{0}，{1}，已持续 {2}。{3}</translation>
-        </message>
-        <message>
-            <source>The cluster at {0} does not take us in: our node {1}.</source>
-            <translation>{0} 处的集群不接纳我们：我们的节点{1}。</translation>
-        </message>
-        <message>
-            <source>Choose the dialect that the cluster speaks; &quot;auto&quot; finds it by itself.</source>
-            <translation>请选择该集群所用的方言；“auto”会自动识别。</translation>
-        </message>
-        <message>
-            <source>Members answer, and are asked to ping this computer before we join.</source>
-            <translation>成员有应答；加入之前，先请它们 ping 本机。</translation>
-        </message>
-        <message>
-            <source>Members cannot ping this computer by UDP and would accuse us all the time, so we only read. We join by ourselves once they can; joining once more joins all the same.</source>
-            <translation>成员无法通过 UDP ping 到本机，会不断指控我们，因此我们只读取。一旦能够 ping 到，我们会自动加入；再次选择加入则仍然加入。</translation>
-        </message>
-        <message>
-            <source>no member answers a ping of ours, so no link can be measured: UDP is closed between this computer and the cluster</source>
-            <translation>没有成员应答我们的 ping，因此无法测量链路：本机与集群之间的 UDP 不通</translation>
-        </message>
-        <message>
-            <source>We were no member, so there was nobody to tell.</source>
-            <translation>我们不是成员，因此无需通知任何人。</translation>
-        </message>
-        <message>
-            <source>Ended; no cluster had taken us in.</source>
-            <translation>已结束；没有集群接纳过我们。</translation>
-        </message>
-        <message>
-            <source>members answer over TCP, and no ping passes between them and this computer: UDP is closed between us and the cluster</source>
-            <translation>成员通过 TCP 应答，但它们与本机之间没有任何 ping 能通过：本机与集群之间的 UDP 不通</translation>
-        </message>
-        <message>
-            <source>no ping of ours is answered by {0}</source>
-            <translation>{0} 没有应答我们的任何 ping</translation>
-        </message>
-        <message>
-            <source>not sent: UDP is closed between this computer and the cluster, and gossip would reach nobody. A message to one member goes over TCP and arrives.</source>
-            <translation>未发送：本机与集群之间的 UDP 不通，Gossip 到不了任何成员。发给单个成员的消息走 TCP，可以送达。</translation>
-        </message>
-        <message>
-            <source>UDP is closed between this computer and the cluster: {0} is told over TCP, and passes it on</source>
-            <translation>本机与集群之间的 UDP 不通：已通过 TCP 告知 {0}，由它转发</translation>
-        </message>
-        <message>
-            <source>The cluster speaks Serf, and we were told to speak plain memberlist: neither side understands the other&apos;s messages. The dialect &quot;auto&quot; speaks what they speak.</source>
-            <translation>集群使用 Serf，而我们被指定使用普通 memberlist：双方都看不懂对方的消息。方言选“auto”时，会使用集群所用的方言。</translation>
-        </message>
-        <message>
-            <source>The cluster speaks plain memberlist, and we were told to speak Serf: neither side understands the other&apos;s messages. The dialect &quot;auto&quot; speaks what they speak.</source>
-            <translation>集群使用普通 memberlist，而我们被指定使用 Serf：双方都看不懂对方的消息。方言选“auto”时，会使用集群所用的方言。</translation>
-        </message>
-        <message>
-            <source>{0} of {1} members hold us dead. We are in again once they have heard that we live, or have forgotten us, which takes about a minute.</source>
-            <translation>{1} 个成员中有 {0} 个认为我们已失效。等它们得知我们仍存活，或忘掉我们之后（约一分钟），我们就会重新加入。</translation>
-        </message>
-        <message>
-            <source>Invalid address; one that begins with fe80 needs its interface, as in fe80::1%eth0</source>
-            <translation>地址无效；以 fe80 开头的地址需要写明网络接口，例如 fe80::1%eth0</translation>
-        </message>
-        <message>
-            <source>Members know us at {0}, another address of this computer: we go on under that one.</source>
-            <translation>成员所知的我们位于 {0}，那是本机的另一个地址：我们继续使用那个地址。</translation>
-        </message>
-        <message>
-            <source>Somebody speaks for us at incarnation {0}, the highest there is: what we say of ourselves is not heard. Under another name it is at once.</source>
-            <translation>有节点以最高的 incarnation {0} 冒充我们：我们关于自己的消息不会被采信。换一个名称即可立刻恢复。</translation>
-        </message>
-        <message>
-            <source>{0} is listed under the name {1} now</source>
-            <translation>{0} 现在以名称 {1} 列入了成员表</translation>
-        </message>
-        <message>
-            <source>{0} learns that {1} has the name {2} already, and is not listed until the others forget that one</source>
-            <translation>{0} 得知名称 {2} 已属于 {1}：在其他节点忘记 {1} 之前，它不会被列入成员表</translation>
-        </message>
-        <message>
-            <source>{0} takes {1} in</source>
-            <translation>{0} 把 {1} 列入成员表</translation>
-        </message>
-        <message>
-            <source>{0} hears that {1} calls itself {2} too</source>
-            <translation>{0} 听到 {1} 也自称 {2}</translation>
-        </message>
-        <message>
-            <source>{0} hears {1} claim the name {2}, which {3} has, and keeps {3}</source>
-            <translation>{0} 听到 {1} 自称 {2}，但这个名称属于 {3}，于是仍保留 {3}</translation>
-        </message>
-        <message>
-            <source>it is a whole network; name one member of it</source>
-            <translation>这是整个网段；请写明其中一个成员的地址</translation>
-        </message>
-        <message>
-            <source>{0} is no address of a single computer</source>
-            <translation>{0} 不是单台计算机的地址</translation>
-        </message>
-        <message>
-            <source>members answer, and none of our keys opens what they say</source>
-            <translation>成员有应答，但我们的密钥都解不开其内容</translation>
-        </message>
-        <message>
-            <source>The cluster&apos;s key has changed: enter the one in use. What is shown is as old as the last answer that we could read.</source>
-            <translation>集群的密钥已更换：请输入正在使用的密钥。所显示的内容停留在我们最后一次能读懂的应答。</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} members answer with another key</source>
-            <translation>
-                <numerusform>{0} 个成员用别的密钥应答</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>They answer with a key that we do not have: add the one that they use.</source>
-            <translation>它们用我们没有的密钥应答：请添加它们使用的密钥。</translation>
-        </message>
-        <message>
-            <source>Nobody has answered our goodbye: the others may see us fail.</source>
-            <translation>没有成员应答我们的告别：其他成员可能认为我们失效了。</translation>
-        </message>
-        <message>
-            <source>we have left, and this session has ended with that: connect anew. To leave and go on reading, say &quot;contact peek&quot;.</source>
-            <translation>我们已经离开，本次会话随之结束：请重新连接。若要离开后继续读取，请输入“contact peek”。</translation>
-        </message>
-        <message>
-            <source>This cluster speaks over TCP only, as Loki, Mimir, Tempo and Cortex do: it can be read and not joined, for its members take no datagrams.</source>
-            <translation>该集群只通过 TCP 通信，Loki、Mimir、Tempo 和 Cortex 就是如此：可以读取，但不能加入，因为其成员不接收数据报。</translation>
-        </message>
-        <message>
-            <source>Nobody answered our goodbye, so the others may see us fail.</source>
-            <translation>没有成员应答我们的告别，所以其他成员可能认为我们失效了。</translation>
-        </message>
-        <message>
-            <source>{0} is a pipe, and nobody writes to it</source>
-            <translation>{0} 是管道，没有程序向其中写入</translation>
-        </message>
-        <message>
-            <source>{0}: that is our own node</source>
-            <translation>{0}：这是我们自己的节点</translation>
-        </message>
-        <message>
-            <source>{0}, as our own node has heard</source>
-            <translation>{0}，由我们自己的节点听到</translation>
-        </message>
-        <message>
-            <source>{0} is at {1}</source>
-            <translation>{0} 位于 {1}</translation>
-        </message>
-        <message>
-            <source>Nobody beyond this computer is alive for us. The seeds and the last known members are asked again until one answers.</source>
-            <translation>在我们看来，本机之外没有成员存活。将反复询问种子节点和最后已知的成员，直到有应答。</translation>
-        </message>
-        <message>
-            <source>Nobody heard our goodbye, and the others miss us: we join for a moment and say it again.</source>
-            <translation>没有成员听到我们的告别，其他成员认为我们失效了：我们短暂加入，重新告别。</translation>
-        </message>
-        <message>
-            <source>These are Nomad&apos;s servers, and they admit only servers.</source>
-            <translation>这些是 Nomad 的服务器，它们只接纳服务器。</translation>
-        </message>
-        <message>
-            <source>This is Consul&apos;s WAN pool: it admits only servers.</source>
-            <translation>这是 Consul 的 WAN 池：它只接纳服务器。</translation>
-        </message>
-        <message>
-            <source>No address was found under the name {0}.</source>
-            <translation>没有找到名称 {0} 对应的地址。</translation>
-        </message>
-        <message>
-            <source>Check the spelling and this computer&apos;s name server, or use an IP address.</source>
-            <translation>请检查拼写和本机的域名服务器，或改用 IP 地址。</translation>
-        </message>
-        <message>
-            <source>{0} Read it without joining.</source>
-            <translation>{0} 请只读取，不要加入。</translation>
-        </message>
-        <message>
-            <source>join wants at least one address: join [--merge] [NAME/]HOST[:PORT] ...</source>
-            <translation>join 至少需要一个地址：join [--merge] [NAME/]HOST[:PORT] ...</translation>
-        </message>
-        <message>
-            <source>We were accused at the highest incarnation there is, which nobody can refute. We are in again once the others have forgotten us, which takes about a minute; under another name we are in at once.</source>
-            <translation>我们在最高的 incarnation 上受到指控，无法反驳。其他成员将我们遗忘之后（约一分钟），我们会重新加入；换一个名称则可立即加入。</translation>
-        </message>
-        <message>
-            <source>{0} We read without joining; joining once more asks them all the same.</source>
-            <translation>{0} 我们只读取而不加入；再次选择加入则仍会请求加入。</translation>
-        </message>
-        <message>
-            <source>{0} is in another cluster, which knows nobody of ours, and joining would make one of the two. If that is what you want: join --merge {0}</source>
-            <translation>{0} 属于另一个集群，它不认识我们集群中的任何成员；加入会把两个集群合并为一个。如果确实需要：join --merge {0}</translation>
-        </message>
-        <message>
-            <source>These seeds are of several clusters that know nothing of each other, and joining would make one of them. Join through the seeds of one; joining once more merges them.</source>
-            <translation>这些种子节点属于互不认识的多个集群，加入会把它们合并为一个。请只用其中一个集群的种子节点加入；再次选择加入则会合并它们。</translation>
-        </message>
-        <message>
-            <source>We are accused at incarnation {0}, the highest there is: no refutation is possible. Whoever hears of it holds us dead until it has forgotten us; under another name we are a member at once.</source>
-            <translation>我们在最高的 incarnation {0} 上受到指控：无法反驳。听到指控的成员会认为我们已失效，直到将我们遗忘；换一个名称则可立即成为成员。</translation>
-        </message>
-        <message>
-            <source>it leads nowhere without an interface, as in {0}%eth0</source>
-            <translation>它需要指明网络接口，例如 {0}%eth0</translation>
-        </message>
-        <message>
-            <source>No refutation is possible: there is no higher incarnation. Restart {0} once the others have forgotten it, which takes about a minute.</source>
-            <translation>无法反驳：没有更高的 incarnation。请在其他成员将 {0} 遗忘之后（约一分钟）重启它。</translation>
-        </message>
-        <message>
-            <source>{0} of {1} members list us as alive, and we take in none: {2}</source>
-            <translation>{1} 个成员中有 {0} 个认为我们存活，而我们无法接纳其中任何一个：{2}</translation>
-        </message>
-        <message>
-            <source>{0} is this computer&apos;s own former Swimscope, which ended while nobody could hear its goodbye</source>
-            <translation>{0} 是本机先前运行的 Swimscope，它结束时没有成员能听到它的告别</translation>
-        </message>
-        <message>
-            <source>it was at {0}, and the others see it fail</source>
-            <translation>它曾位于 {0}，其他成员认为它失效了</translation>
-        </message>
-        <message>
-            <source>Join once as {0}, and it says its goodbye; without that the cluster forgets it by itself.</source>
-            <translation>以 {0} 的名称加入一次，它就会告别；否则集群也会自行忘记它。</translation>
-        </message>
-        <message>
-            <source>Join once as {0}, and it says its goodbye; or remove it: {1}</source>
-            <translation>以 {0} 的名称加入一次，它就会告别；或者将其移除：{1}</translation>
-        </message>
-        <message>
-            <source>Nobody heard the goodbye of our last node at {0}: we say it first, and then join.</source>
-            <translation>没有成员听到我们上一个节点在 {0} 的告别：我们先告别，再加入。</translation>
-        </message>
-        <message>
-            <source>Nothing needs to be done.</source>
-            <translation>无需处理。</translation>
-        </message>
-        <message>
-            <source>Unless somebody restarts {0} now, look at its host and its log; whoever stays away twice as long as those before is reported as dead.</source>
-            <translation>除非有人正在重启 {0}，否则请查看其主机和日志；离开时间达到先前成员两倍的，将报告为已失效。</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} members were restarted: {1}</source>
-            <translation>
-                <numerusform>{0} 个成员已重启：{1}</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>{0} runs at {1}, and {2} refuse it there: they still know its name at {3}, where it is dead</source>
-            <translation>{0} 在 {1} 运行，但 {2}拒绝它：它们仍记得这个名称在 {3}，而那里的已失效</translation>
-        </message>
-        <message>
-            <source>Wait: they forget the old address within a minute or so.</source>
-            <translation>请稍候：它们大约一分钟内会忘记旧地址。</translation>
-        </message>
-        <message>
-            <source>{0} is gone: it was dead, and no agent remembers it any more</source>
-            <translation>{0} 已不存在：它先前已失效，现在没有任何 agent 记得它</translation>
-        </message>
-        <message>
-            <source>no ping of {0} reaches {1}</source>
-            <translation>{0}的 ping 都无法到达 {1}</translation>
-        </message>
-        <message>
-            <source>Name conflict: the agent at {1} also uses the name {0}. The local node rejoins as {2}. Check that agent: if it has stopped gossiping, restart it about a minute after {0} is listed as failed.</source>
-            <translation>名称冲突：位于 {1} 的 agent 也在使用名称 {0}。本地节点将以 {2} 的名称重新加入。请检查该 agent：如果它已停止 Gossip，请在 {0} 被列为失效约一分钟后将其重启。</translation>
-        </message>
-        <message>
-            <source>Cannot set the tags: Consul discards role=node without dc={0}.</source>
-            <translation>无法设置标签：缺少 dc={0} 时，Consul 会丢弃 role=node。</translation>
-        </message>
-        <message>
-            <source>Cannot join as {0}: the name belongs to the agent last seen at {1}. If that agent restarts, it loses the name conflict and stops gossiping. Set another name, or join again to confirm (CLI: &quot;contact join&quot; or --reuse-name).</source>
-            <translation>无法以 {0} 的名称加入：该名称属于最后出现在 {1} 的 agent。该 agent 重启后会在名称冲突中落败并停止 Gossip。请设置其他名称，或再次选择“加入”以确认（命令行：“contact join”或 --reuse-name）。</translation>
-        </message>
-        <message>
-            <source>Cannot join as {0}: the cluster lists the name as failed or left, and the UDP query for its owner timed out. Set another name, or join again to confirm (CLI: &quot;contact join&quot; or --reuse-name).</source>
-            <translation>无法以 {0} 的名称加入：集群将该名称列为已失效或已离开，而查询其所有者的 UDP 请求已超时。请设置其他名称，或再次选择“加入”以确认（命令行：“contact join”或 --reuse-name）。</translation>
-        </message>
-        <message>
-            <source>Consul registers a node with the tag role=node in its catalog. If Swimscope crashes, the entry stays there with a critical serfHealth check. Without a matching dc tag, Consul rejects the node and its tag updates. Joining Consul does not require the role tag.</source>
-            <translation>Consul 会把带有 role=node 标签的节点注册到服务目录中。如果 Swimscope 崩溃，该条目会保留，其 serfHealth 检查为 critical。如果没有匹配的 dc 标签，Consul 会拒绝该节点及其标签更新。加入 Consul 不需要 role 标签。</translation>
-        </message>
-        <message>
-            <source>no leave was sent: the cluster does not list this node</source>
-            <translation>未发送离开消息：集群没有列出此节点</translation>
-        </message>
-        <message>
-            <source>Acknowledged: {0}</source>
-            <translation>已确认：{0}</translation>
-        </message>
-        <message>
-            <source>Cannot send: Serf and Consul agents parse every message as Serf protocol. Send a user event instead (event NAME [PAYLOAD]).</source>
-            <translation>无法发送：Serf 和 Consul agent 会把每条消息按 Serf 协议解析。请改发用户事件（event NAME [PAYLOAD]）。</translation>
-        </message>
-        <message>
-            <source>Cannot send: Nomad servers and Consul&apos;s WAN pool parse every message as Serf protocol.</source>
-            <translation>无法发送：Nomad 服务器和 Consul 的 WAN 池会把每条消息按 Serf 协议解析。</translation>
-        </message>
-        <message>
-            <source>Cannot send: Alertmanager discards every message that is not an encoded state update.</source>
-            <translation>无法发送：Alertmanager 会丢弃所有不是已编码状态更新的消息。</translation>
-        </message>
-        <message>
-            <source>Cannot send: dskit discards every message that is not an encoded key-value pair.</source>
-            <translation>无法发送：dskit 会丢弃所有不是已编码键值对的消息。</translation>
-        </message>
-        <message>
-            <source>Cannot send: the first byte is a Serf message type. Use the envelope.</source>
-            <translation>无法发送：首字节是 Serf 消息类型。请使用信封。</translation>
-        </message>
-        <message>
-            <source>Cannot send: the message is empty.</source>
-            <translation>无法发送：消息为空。</translation>
-        </message>
-        <message>
-            <source>Cannot send: Nomad servers and Consul&apos;s WAN pool ignore user events.</source>
-            <translation>无法发送：Nomad 服务器和 Consul 的 WAN 池会忽略用户事件。</translation>
-        </message>
-        <message>
-            <source>Invalid option {0}: run help for the options, or quote the text.</source>
-            <translation>选项 {0} 无效：运行 help 查看选项，或给文本加上引号。</translation>
-        </message>
-        <message>
-            <source>Invalid arguments: expected acknowledge [--undo] NODE</source>
-            <translation>参数无效：应为 acknowledge [--undo] NODE</translation>
-        </message>
-        <message>
-            <source>Cannot send: simulated nodes do not support the envelope.</source>
-            <translation>无法发送：模拟节点不支持信封。</translation>
+            <source>The local node has already left</source>
+            <translation>本地节点已离开集群</translation>
         </message>
         <message>
             <source>Cannot send: no other node is known.</source>
@@ -4690,8 +3080,44 @@
             <translation>已编码为 Consul 事件 {0}</translation>
         </message>
         <message>
-            <source>Cannot remove the swimscope tag. Run meta TEXT to replace the whole metadata.</source>
-            <translation>无法删除 swimscope 标签。运行 meta TEXT 可替换全部元数据。</translation>
+            <source>Cannot broadcast: UDP is blocked between this host and the cluster. Send the message to a single node over TCP instead.</source>
+            <translation>无法广播：本机与集群之间的 UDP 被阻断。请改用 TCP 向单个节点发送消息。</translation>
+        </message>
+        <message>
+            <source>UDP is blocked between this host and the cluster. Sending over TCP to {0}, which will relay the broadcast.</source>
+            <translation>本机与集群之间的 UDP 被阻断。正在通过 TCP 发送给 {0}，由其转发该广播。</translation>
+        </message>
+        <message>
+            <source>Cannot set the tags: Consul discards role=node without dc={0}.</source>
+            <translation>无法设置标签：缺少 dc={0} 时，Consul 会丢弃 role=node。</translation>
+        </message>
+        <message>
+            <source>Cannot remove the swimscope tag. Run &quot;meta TEXT&quot; to replace all metadata.</source>
+            <translation>无法删除 swimscope 标签。运行“meta TEXT”可替换全部元数据。</translation>
+        </message>
+        <message>
+            <source>Health score: 0 (healthy)</source>
+            <translation>健康分：0（健康）</translation>
+        </message>
+        <message>
+            <source>Health score: {0} of {1} (degraded: the local node is missing acks and has increased its timeouts)</source>
+            <translation>健康分：{0}/{1}（降级：本地节点漏收应答，已延长超时时间）</translation>
+        </message>
+        <message>
+            <source>No keys installed. Traffic is not encrypted.</source>
+            <translation>未安装密钥，通信未加密。</translation>
+        </message>
+        <message>
+            <source>This session has no demo cluster</source>
+            <translation>当前会话没有演示集群</translation>
+        </message>
+        <message>
+            <source>Killed {0} without a graceful leave</source>
+            <translation>已终止 {0}（未正常离开）</translation>
+        </message>
+        <message>
+            <source>Restarted {0} at the same address</source>
+            <translation>已在原地址重启 {0}</translation>
         </message>
         <message>
             <source>Acknowledged that {0} is dead</source>
@@ -4709,48 +3135,1644 @@
             <source>Cannot undo: {0} is not acknowledged</source>
             <translation>无法撤销：{0} 未被确认</translation>
         </message>
+        <message>
+            <source>Measuring connectivity sends {0} UDP packets to {1} nodes, which then ping each other. In Observe (TCP only) mode, run &quot;connectivity --yes&quot; to confirm, or run &quot;mode observe&quot; to skip this confirmation.</source>
+            <translation>测量连通性会向 {1} 个节点发送 {0} 个 UDP 数据包，随后这些节点会互相 ping。在“观察（仅 TCP）”模式下，请运行“connectivity --yes”确认，或运行“mode observe”以跳过此确认。</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} nodes: {1}</source>
+            <translation>
+                <numerusform>{0} 个节点：{1}</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} keys installed. The first key is the primary key.</source>
+            <translation>
+                <numerusform>已安装 {0} 个密钥，第一个为主密钥。</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Cannot start the demo cluster: {0}</source>
+            <translation>无法启动演示集群：{0}</translation>
+        </message>
+        <message>
+            <source>The demo cluster has no node named {0}</source>
+            <translation>演示集群中没有名为 {0} 的节点</translation>
+        </message>
+        <message>
+            <source>{0} is already running</source>
+            <translation>{0} 已在运行</translation>
+        </message>
+        <message>
+            <source>Cannot join: this cluster uses only TCP, like Loki, Mimir, Tempo and Cortex, and its nodes do not accept UDP packets. Use Observe mode.</source>
+            <translation>无法加入：该集群与 Loki、Mimir、Tempo 和 Cortex 一样仅使用 TCP，其节点不接收 UDP 数据包。请使用“观察”模式。</translation>
+        </message>
+        <message>
+            <source>{0} Swimscope is observing instead. Select Join again to try anyway.</source>
+            <translation>{0}Swimscope 改为仅观察。如仍要尝试，请再次选择“加入”。</translation>
+        </message>
+        <message>
+            <source>{0} belongs to a different cluster, and joining it would merge the two clusters. To merge them, run &quot;join --merge {0}&quot;.</source>
+            <translation>{0} 属于另一个集群，加入会合并这两个集群。如需合并，请运行“join --merge {0}”。</translation>
+        </message>
+        <message>
+            <source>The cluster uses Serf, but the local node is configured for plain memberlist, so their messages are incompatible. Set the application to &quot;auto&quot; to match the cluster.</source>
+            <translation>集群使用 Serf，而本地节点配置为普通 memberlist，双方的消息不兼容。请将应用设为“auto”以匹配集群。</translation>
+        </message>
+        <message>
+            <source>The cluster uses plain memberlist, but the local node is configured for Serf, so their messages are incompatible. Set the application to &quot;auto&quot; to match the cluster.</source>
+            <translation>集群使用普通 memberlist，而本地节点配置为 Serf，双方的消息不兼容。请将应用设为“auto”以匹配集群。</translation>
+        </message>
+        <message>
+            <source>The name {0} is in use by the node at {1}. Join with a different name.</source>
+            <translation>名称 {0} 已被位于 {1} 的节点使用。请使用其他名称加入。</translation>
+        </message>
+        <message>
+            <source>The seeds belong to different clusters, and joining would merge them. Use the seeds of only one cluster, or select Join again to merge the clusters.</source>
+            <translation>这些种子节点属于不同的集群，加入会将它们合并。请只使用一个集群的种子节点，或再次选择“加入”以合并集群。</translation>
+        </message>
+        <message>
+            <source>Cannot send the leave message: this host has no network connection. Peers will mark the local node as dead.</source>
+            <translation>无法发送离开消息：本机没有网络连接。其他节点会将本地节点标记为失效。</translation>
+        </message>
+        <message>
+            <source>No peer acknowledged the leave. Peers may mark the local node as dead.</source>
+            <translation>没有节点确认离开消息，其他节点可能会将本地节点标记为失效。</translation>
+        </message>
+        <message>
+            <source>Join failed and will be retried. {0} {1}</source>
+            <translation>加入失败，将自动重试。{0}{1}</translation>
+        </message>
+        <message>
+            <source>{0}. Retrying.</source>
+            <translation>{0}。正在重试。</translation>
+        </message>
+        <message>
+            <source>Peers list the local node at {0}, another address of this host. Switching to that address.</source>
+            <translation>其他节点记录的本地节点地址为 {0}，这是本机的另一个地址。正在切换到该地址。</translation>
+        </message>
+        <message>
+            <source>No traffic received from any peer. Restarting the local node so that it does not spread false suspicions when it rejoins.</source>
+            <translation>未收到任何节点的消息。正在重启本地节点，以免其重新加入时传播错误的怀疑。</translation>
+        </message>
+        <message>
+            <source>The leave of the previous local node at {0} was not acknowledged. Resending it before joining.</source>
+            <translation>位于 {0} 的上一个本地节点的离开消息未得到确认，将在加入前重新发送。</translation>
+        </message>
+        <message>
+            <source>The address of this host changed from {0} to {1}. Leaving with the old address and rejoining with the new one.</source>
+            <translation>本机地址已从 {0} 变为 {1}。正在以旧地址离开，并以新地址重新加入。</translation>
+        </message>
+        <message>
+            <source>No node has responded yet. Retrying.</source>
+            <translation>尚无节点响应，正在重试。</translation>
+        </message>
+        <message>
+            <source>Checking that nodes can ping this host before joining.</source>
+            <translation>加入之前，正在检查各节点能否 ping 通本机。</translation>
+        </message>
+        <message>
+            <source>The local node was suspected at the maximum incarnation, which cannot be refuted. It will rejoin after peers reap its entry (about a minute). Use a different name to join immediately.</source>
+            <translation>本地节点在最大 incarnation 上被怀疑，无法反驳。其他节点清除其条目后（约一分钟），它将重新加入。使用其他名称可立即加入。</translation>
+        </message>
+        <message>
+            <source>The local node is marked dead by {0} of {1} nodes. It will rejoin when they receive its alive message or reap its entry (about a minute).</source>
+            <translation>{1} 个节点中有 {0} 个将本地节点标记为失效。这些节点收到其 alive 消息或清除其条目后（约一分钟），它将重新加入。</translation>
+        </message>
+        <message>
+            <source>Peers still list the local node&apos;s name at {0}. The join will complete when they reap that entry, about a minute after the node at that address stops.</source>
+            <translation>其他节点的记录中，本地节点的名称仍属于 {0}。该地址上的节点停止约一分钟后，其条目会被清除，届时即可完成加入。</translation>
+        </message>
+        <message>
+            <source>Waiting for peers to list the local node.</source>
+            <translation>正在等待其他节点列出本地节点。</translation>
+        </message>
+        <message>
+            <source>{0} of {1} nodes list the local node as alive, but the local node rejects all of them. {2}</source>
+            <translation>{1} 个节点中有 {0} 个将本地节点列为存活，但本地节点拒绝了所有这些节点。{2}</translation>
+        </message>
+        <message>
+            <source>The local node has joined. No peer&apos;s member list is available to confirm this.</source>
+            <translation>本地节点已加入，但没有其他节点的成员表可供确认。</translation>
+        </message>
+        <message>
+            <source>The local node is listed as alive by {0} of {1}.</source>
+            <translation>{1}中有 {0} 个将本地节点列为存活。</translation>
+        </message>
+        <message>
+            <source>Nodes cannot ping this host over UDP and would repeatedly suspect the local node. Swimscope is observing and will join when inbound UDP works. Select Join again to join anyway.</source>
+            <translation>各节点无法通过 UDP ping 通本机，会反复怀疑本地节点。Swimscope 目前仅观察，入站 UDP 恢复后将自动加入。如仍要加入，请再次选择“加入”。</translation>
+        </message>
+        <message>
+            <source>Consul rejects the local node. Check its tags: a node with a role tag needs a matching dc tag, and the WAN pool admits only servers.</source>
+            <translation>Consul 拒绝了本地节点。请检查其标签：带有 role 标签的节点需要匹配的 dc 标签，而 WAN 池只接纳服务器。</translation>
+        </message>
+        <message>
+            <source>Nodes respond, but none lists the local node. {0} admits only its own servers and agents. Use Observe mode.</source>
+            <translation>各节点有响应，但都未列出本地节点。{0} 只接纳自己的服务器和 agent。请使用“观察”模式。</translation>
+        </message>
+        <message>
+            <source>Nodes respond, but none lists the local node. An allowlist, a protocol version mismatch or an application rule is blocking the join. Use Observe mode.</source>
+            <translation>各节点有响应，但都未列出本地节点。允许列表、协议版本不匹配或应用规则阻止了加入。请使用“观察”模式。</translation>
+        </message>
+        <message>
+            <source>The local node has no live peers outside this host. Retrying the seeds and the last known nodes.</source>
+            <translation>本地节点在本机之外没有存活的对端节点。正在重试种子节点和最后已知的节点。</translation>
+        </message>
+        <message>
+            <source>The local node has no live peers. Retrying the seeds and the last known nodes.</source>
+            <translation>本地节点没有存活的对端节点。正在重试种子节点和最后已知的节点。</translation>
+        </message>
+        <message>
+            <source>The local node is the only cluster member. Other nodes can join at {0}.</source>
+            <translation>本地节点是唯一的集群成员。其他节点可通过 {0} 加入。</translation>
+        </message>
+        <message>
+            <source>This host has no network connection. The local node will rejoin when the network is restored.</source>
+            <translation>本机没有网络连接。网络恢复后，本地节点将自动重新加入。</translation>
+        </message>
+        <message>
+            <source>Sending the leave message to peers.</source>
+            <translation>正在向其他节点发送离开消息。</translation>
+        </message>
+        <message>
+            <source>No leave message was needed because the local node had not joined.</source>
+            <translation>本地节点未加入集群，无需发送离开消息。</translation>
+        </message>
+        <message>
+            <source>The local node left the cluster gracefully.</source>
+            <translation>本地节点已正常离开集群。</translation>
+        </message>
+        <message>
+            <source>Swimscope is not a cluster member.</source>
+            <translation>Swimscope 不是集群成员。</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} polled nodes</source>
+            <translation>
+                <numerusform>已轮询的 {0} 个节点</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>The mode will change after the local node has left</source>
+            <translation>本地节点离开后将切换模式</translation>
+        </message>
+        <message>
+            <source>The session ended when the local node left. Reconnect to continue. To leave without ending the session, use &quot;mode observe-tcp&quot; instead of &quot;leave&quot;.</source>
+            <translation>本地节点离开时会话已结束，请重新连接。如需离开但不结束会话，请使用“mode observe-tcp”而不是“leave”。</translation>
+        </message>
+        <message>
+            <source>Retrying the join through the seeds</source>
+            <translation>正在通过种子节点重试加入</translation>
+        </message>
+        <message>
+            <source>This mode is already active</source>
+            <translation>当前已是该模式</translation>
+        </message>
+        <message>
+            <source>Joining the cluster</source>
+            <translation>正在加入集群</translation>
+        </message>
+        <message>
+            <source>Observing the cluster without joining</source>
+            <translation>正在观察集群（未加入）</translation>
+        </message>
+        <message>
+            <source>Cannot join, observing instead: {0}</source>
+            <translation>无法加入，改为仅观察：{0}</translation>
+        </message>
+        <message>
+            <source>The name {0} is in use by the node at {1}. Joining as {2} instead.</source>
+            <translation>名称 {0} 已被位于 {1} 的节点使用，改用名称 {2} 加入。</translation>
+        </message>
+        <message>
+            <source>Name conflict: the agent at {1} also uses the name {0}. The local node rejoins as {2}. Check that agent: if it has stopped gossiping, restart it about a minute after {0} is listed as failed.</source>
+            <translation>名称冲突：位于 {1} 的 agent 也在使用名称 {0}。本地节点将以 {2} 的名称重新加入。请检查该 agent：如果它已停止 Gossip，请在 {0} 被列为失效约一分钟后将其重启。</translation>
+        </message>
+        <message>
+            <source>Peers did not receive the leave and still list the local node. Rejoining briefly to resend it.</source>
+            <translation>其他节点未收到离开消息，仍列有本地节点。正在短暂重新加入以重发该消息。</translation>
+        </message>
+        <message>
+            <source>The local node stopped, and Swimscope switched to Observe mode: {0}</source>
+            <translation>本地节点已停止，Swimscope 已切换到“观察”模式：{0}</translation>
+        </message>
+        <message>
+            <source>Session ended without joining a cluster.</source>
+            <translation>会话已结束，未加入任何集群。</translation>
+        </message>
+        <message>
+            <source>Left the cluster.</source>
+            <translation>已离开集群。</translation>
+        </message>
+        <message>
+            <source>Cannot start the thread that responds to pings under load: {0}</source>
+            <translation>无法启动在高负载时响应 ping 的线程：{0}</translation>
+        </message>
+        <message>
+            <source>Cannot join any seed: {0}</source>
+            <translation>无法通过任何种子节点加入：{0}</translation>
+        </message>
+        <message>
+            <source>the address belongs to the local node</source>
+            <translation>该地址属于本地节点</translation>
+        </message>
+        <message>
+            <source>Cannot join as {0}: the name belongs to the agent last seen at {1}. If that agent restarts, it loses the name conflict and stops gossiping. Set another name, or join again to confirm (CLI: &quot;mode join&quot; or --reuse-name).</source>
+            <translation>无法以 {0} 的名称加入：该名称属于最后出现在 {1} 的 agent。该 agent 重启后会在名称冲突中落败并停止 Gossip。请设置其他名称，或再次选择“加入”以确认（命令行：“mode join”或 --reuse-name）。</translation>
+        </message>
+        <message>
+            <source>Cannot join as {0}: the cluster lists the name as failed or left, and the UDP query for its owner timed out. Set another name, or join again to confirm (CLI: &quot;mode join&quot; or --reuse-name).</source>
+            <translation>无法以 {0} 的名称加入：集群将该名称列为已失效或已离开，而查询其所有者的 UDP 请求已超时。请设置其他名称，或再次选择“加入”以确认（命令行：“mode join”或 --reuse-name）。</translation>
+        </message>
+        <message>
+            <source>Cannot write the state file {0}: {1}</source>
+            <translation>无法写入状态文件 {0}：{1}</translation>
+        </message>
+        <message>
+            <source>Cannot load the state file {0}: {1}. The file will not be modified, and known nodes will not be saved.</source>
+            <translation>无法加载状态文件 {0}：{1}。该文件不会被修改，已知节点也不会被保存。</translation>
+        </message>
+        <message>
+            <source>Received an alive message for the local node at the maximum incarnation ({0}), so peers will ignore its updates. Use a different name to recover immediately.</source>
+            <translation>收到了关于本地节点、带有最大 incarnation（{0}）的 alive 消息，其他节点将忽略它的更新。使用其他名称可立即恢复。</translation>
+        </message>
+        <message>
+            <source>The local node is suspected at the maximum incarnation ({0}), which cannot be refuted. Peers that receive the suspicion will list it as dead until they reap it. Use a different name to rejoin immediately.</source>
+            <translation>本地节点在最大 incarnation（{0}）上被怀疑，无法反驳。收到该怀疑的节点会将其列为失效，直到将其清除。使用其他名称可立即重新加入。</translation>
+        </message>
+        <message>
+            <source>{0} is suspected at the maximum incarnation ({1}), which cannot be refuted. It will remain dead until all nodes reap it. With a different name it can rejoin immediately.</source>
+            <translation>{0} 在最大 incarnation（{1}）上被怀疑，无法反驳。在所有节点将其清除之前，它会一直处于失效状态。使用其他名称则可立即重新加入。</translation>
+        </message>
+        <message>
+            <source>{0} advertises the wildcard address {1}, which peers cannot connect to. Set an advertise address on that node.</source>
+            <translation>{0} 通告的是通配地址 {1}，其他节点无法连接。请为该节点设置通告地址。</translation>
+        </message>
+        <message>
+            <source>The local node advertises the loopback address {0}, which {1} at {2} cannot reach unless it runs on this host.</source>
+            <translation>本地节点通告的是回环地址 {0}，位于 {2} 的 {1} 除非运行在本机上，否则无法访问该地址。</translation>
+        </message>
+        <message>
+            <source>{0} advertises the loopback address {1}, which other hosts cannot reach.</source>
+            <translation>{0} 通告的是回环地址 {1}，其他主机无法访问。</translation>
+        </message>
+        <message>
+            <source>A push/pull transferred {0} MiB. The limit for an encrypted push/pull is {1} MiB.</source>
+            <translation>一次推拉同步传输了 {0} MiB，加密推拉同步的上限为 {1} MiB。</translation>
+        </message>
+        <message>
+            <source>The kernel dropped {0} incoming UDP packets. Run &quot;health&quot; to see the current count.</source>
+            <translation>内核丢弃了 {0} 个入站 UDP 数据包。运行“health”可查看当前数量。</translation>
+        </message>
+        <message>
+            <source>Node name too long: {1} bytes (maximum {0})</source>
+            <translation>节点名称过长：{1} 字节（上限 {0} 字节）</translation>
+        </message>
+        <message>
+            <source>Invalid node name: expected a single line of printable text</source>
+            <translation>节点名称无效：应为单行可打印文本</translation>
+        </message>
+        <message>
+            <source>Invalid application &quot;{0}&quot;: expected auto, plain, serf or alertmanager</source>
+            <translation>应用“{0}”无效：应为 auto、plain、serf 或 alertmanager</translation>
+        </message>
+        <message>
+            <source>Cannot set both tags and metadata: tags are stored in the metadata</source>
+            <translation>不能同时设置标签和元数据：标签存储在元数据中</translation>
+        </message>
+        <message>
+            <source>Observe mode requires the address of at least one node</source>
+            <translation>“观察”模式需要至少一个节点的地址</translation>
+        </message>
+        <message>
+            <source>The demo cluster supports at most {0} nodes</source>
+            <translation>演示集群最多支持 {0} 个节点</translation>
+        </message>
+        <message>
+            <source>Invalid memberlist protocol version: expected 1 to 5</source>
+            <translation>memberlist 协议版本无效：应为 1 到 5</translation>
+        </message>
+        <message>
+            <source>The poll interval must not be negative</source>
+            <translation>轮询间隔不能为负</translation>
+        </message>
+        <message>
+            <source>&quot;{0}&quot; does not contain an IP address</source>
+            <translation>“{0}”不包含 IP 地址</translation>
+        </message>
+        <message>
+            <source>Invalid gossip key: expected 16, 24 or 32 bytes, got {0}</source>
+            <translation>Gossip 密钥无效：应为 16、24 或 32 字节，实际为 {0} 字节</translation>
+        </message>
+        <message>
+            <source>The tag role={0} makes agents treat the local node as a server. They may count it as a voter and direct clients to it. Use --allow-server-tags to allow this.</source>
+            <translation>标签 role={0} 会使 agent 将本地节点视为服务器，可能将其计为投票者，并将客户端请求发给它。如确有需要，请使用 --allow-server-tags。</translation>
+        </message>
+        <message>
+            <source>Consul registers a node with the tag role=node in its catalog. If Swimscope crashes, the entry stays there with a critical serfHealth check. Without a matching dc tag, Consul rejects the node and its tag updates. Joining Consul does not require the role tag.</source>
+            <translation>Consul 会把带有 role=node 标签的节点注册到服务目录中。如果 Swimscope 崩溃，该条目会保留，其 serfHealth 检查为 critical。如果没有匹配的 dc 标签，Consul 会拒绝该节点及其标签更新。加入 Consul 不需要 role 标签。</translation>
+        </message>
+        <message>
+            <source>the delay must be greater than 0</source>
+            <translation>延迟必须大于 0</translation>
+        </message>
+        <message>
+            <source>{0} is an external node, which the lab cannot control; only its links to lab nodes can be cut</source>
+            <translation>{0} 是外部节点，实验室无法控制它，只能切断它与实验室节点之间的链路</translation>
+        </message>
+        <message>
+            <source>{0} is paused</source>
+            <translation>{0} 已暂停</translation>
+        </message>
+        <message>
+            <source>traffic between the external nodes {0} and {1} does not pass through the lab</source>
+            <translation>外部节点 {0} 与 {1} 之间的流量不经过实验室</translation>
+        </message>
+        <message>
+            <source>a node named {0} already exists</source>
+            <translation>已存在名为 {0} 的节点</translation>
+        </message>
+        <message>
+            <source>host not found</source>
+            <translation>找不到主机</translation>
+        </message>
+        <message>
+            <source>a cluster supports at most {0} nodes</source>
+            <translation>集群最多支持 {0} 个节点</translation>
+        </message>
+        <message>
+            <source>connection refused</source>
+            <translation>连接被拒绝</translation>
+        </message>
+        <message>
+            <source>connection timed out</source>
+            <translation>连接超时</translation>
+        </message>
+        <message>
+            <source>connection reset by peer</source>
+            <translation>连接被对方重置</translation>
+        </message>
+        <message>
+            <source>network error</source>
+            <translation>网络错误</translation>
+        </message>
+        <message>
+            <source>packet {0} is no longer in flight</source>
+            <translation>数据包 {0} 已不在传输中</translation>
+        </message>
+        <message>
+            <source>{0} of {1} nodes list exactly the running nodes</source>
+            <translation>{1} 个节点中有 {0} 个的成员表与正在运行的节点完全一致</translation>
+        </message>
+        <message>
+            <source>{0} reports {1} as {2} (expected: {3})</source>
+            <translation>{0} 报告 {1} 的状态为{2}（预期：{3}）</translation>
+        </message>
+        <message>
+            <source>no node has reported {0} as {1}</source>
+            <translation>没有节点报告过 {0} 的状态为{1}</translation>
+        </message>
+        <message>
+            <source>{0} reported {1} as {2}</source>
+            <translation>{0} 曾报告 {1} 的状态为{2}</translation>
+        </message>
+        <message>
+            <source>{0} does not have the expected metadata for {1}</source>
+            <translation>{0} 记录的 {1} 的元数据与预期不符</translation>
+        </message>
+        <message>
+            <source>{0} lists {1} at incarnation {2} (expected: {3})</source>
+            <translation>{0} 记录的 {1} 的 incarnation 为 {2}（预期：{3}）</translation>
+        </message>
+        <message>
+            <source>no probe of {0} has failed</source>
+            <translation>对 {0} 的探测从未失败</translation>
+        </message>
+        <message>
+            <source>the first failed probe of {1} was sent by {0}</source>
+            <translation>对 {1} 的首次失败探测由 {0} 发出</translation>
+        </message>
+        <message>
+            <source>{0} of {1} helpers returned a nack for {2}</source>
+            <translation>{1} 个协助节点中有 {0} 个返回了针对 {2} 的否定应答</translation>
+        </message>
+        <message>
+            <source>the health score of {0} is {1}</source>
+            <translation>{0} 的健康分是 {1}</translation>
+        </message>
+        <message>
+            <source>{0} did not receive &quot;{1}&quot;</source>
+            <translation>{0} 未收到“{1}”</translation>
+        </message>
+        <message numerus="yes">
+            <source>running nodes were declared dead {0} times</source>
+            <translation>
+                <numerusform>运行中的节点被判定失效 {0} 次</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>running nodes were declared dead only {0} times</source>
+            <translation>
+                <numerusform>运行中的节点仅被判定失效 {0} 次</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>a number</source>
+            <translation>数字</translation>
+        </message>
+        <message>
+            <source>expected &quot;nacks N of M&quot;, such as &quot;nacks 3 of 3&quot;</source>
+            <translation>应为“nacks N of M”，如“nacks 3 of 3”</translation>
+        </message>
+        <message>
+            <source>&quot;unlisted&quot; cannot be used with &quot;was&quot; or &quot;never&quot;</source>
+            <translation>“unlisted”不能与“was”或“never”连用</translation>
+        </message>
+        <message>
+            <source>expected &quot;at-most&quot; or &quot;at-least&quot; after &quot;false-deaths&quot;</source>
+            <translation>“false-deaths”之后应为“at-most”或“at-least”</translation>
+        </message>
+        <message>
+            <source>invalid view: expected map, space-time, compare, dissemination or member-views</source>
+            <translation>视图无效：应为 map、space-time、compare、dissemination 或 member-views</translation>
+        </message>
+        <message>
+            <source>a speed</source>
+            <translation>速度</translation>
+        </message>
+        <message>
+            <source>invalid speed: expected a number from 0.1 to 100</source>
+            <translation>速度无效：应为 0.1 到 100 之间的数字</translation>
+        </message>
+        <message>
+            <source>invalid trigger: expected a node followed by alive, suspect, dead or left</source>
+            <translation>触发条件无效：应为节点名称后跟 alive、suspect、dead 或 left</translation>
+        </message>
+        <message>
+            <source>a name</source>
+            <translation>名称</translation>
+        </message>
+        <message>
+            <source>an address</source>
+            <translation>地址</translation>
+        </message>
+        <message>
+            <source>invalid address: expected IP:PORT, such as 10.0.0.3:7946</source>
+            <translation>地址无效：应为 IP:PORT，如 10.0.0.3:7946</translation>
+        </message>
+        <message>
+            <source>expected &quot;tcp&quot; or &quot;gossip&quot; after &quot;disable&quot;</source>
+            <translation>“disable”之后应为“tcp”或“gossip”</translation>
+        </message>
+        <message>
+            <source>expected &quot;udp&quot;, &quot;tcp&quot; or &quot;sends&quot; after &quot;block&quot; or &quot;unblock&quot;</source>
+            <translation>“block”或“unblock”之后应为“udp”、“tcp”或“sends”</translation>
+        </message>
+        <message>
+            <source>expected &quot;at NODE&quot; after &quot;sends&quot;</source>
+            <translation>“sends”之后应为“at NODE”</translation>
+        </message>
+        <message>
+            <source>expected &quot;add&quot;, &quot;use&quot; or &quot;remove&quot; after &quot;key&quot;</source>
+            <translation>“key”之后应为“add”、“use”或“remove”</translation>
+        </message>
+        <message>
+            <source>unknown action &quot;{0}&quot;</source>
+            <translation>未知操作“{0}”</translation>
+        </message>
+        <message>
+            <source>an action</source>
+            <translation>操作</translation>
+        </message>
+        <message>
+            <source>the script exceeds the size limit of 1 MiB</source>
+            <translation>脚本超过 1 MiB 的大小限制</translation>
+        </message>
+        <message>
+            <source>a keyword</source>
+            <translation>关键字</translation>
+        </message>
+        <message>
+            <source>a node count</source>
+            <translation>节点数</translation>
+        </message>
+        <message>
+            <source>the node count must be between 1 and {0}</source>
+            <translation>节点数必须在 1 到 {0} 之间</translation>
+        </message>
+        <message>
+            <source>a random seed</source>
+            <translation>随机种子</translation>
+        </message>
+        <message>
+            <source>expected &quot;cold&quot; or &quot;converged&quot; after &quot;start&quot;</source>
+            <translation>“start”之后应为“cold”或“converged”</translation>
+        </message>
+        <message>
+            <source>invalid timing preset: expected lan, wan or local</source>
+            <translation>时间参数预设无效：应为 lan、wan 或 local</translation>
+        </message>
+        <message>
+            <source>unknown keyword &quot;{0}&quot;</source>
+            <translation>未知关键字“{0}”</translation>
+        </message>
+        <message>
+            <source>&quot;when&quot; supports only display cues, such as &quot;select&quot; or &quot;pause&quot;; use &quot;at&quot; for actions</source>
+            <translation>“when”仅支持“select”、“pause”等显示指令；操作请使用“at”</translation>
+        </message>
+        <message>
+            <source>expected &quot;caption at TIME TEXT&quot; or &quot;caption when NODE STATE TEXT&quot;</source>
+            <translation>应为“caption at TIME TEXT”或“caption when NODE STATE TEXT”</translation>
+        </message>
+        <message>
+            <source>this statement must follow a &quot;task&quot; statement</source>
+            <translation>此语句必须位于“task”语句之后</translation>
+        </message>
+        <message>
+            <source>expected &quot;solve at TIME ACTION&quot;, such as &quot;solve at 5s kill n-0003&quot;</source>
+            <translation>应为“solve at TIME ACTION”，如“solve at 5s kill n-0003”</translation>
+        </message>
+        <message>
+            <source>expected &quot;question at TIME TEXT&quot;</source>
+            <translation>应为“question at TIME TEXT”</translation>
+        </message>
+        <message>
+            <source>a choice must follow a &quot;question&quot; statement</source>
+            <translation>选项必须位于“question”语句之后</translation>
+        </message>
+        <message>
+            <source>this statement must follow a &quot;choice&quot; or &quot;correct&quot; statement</source>
+            <translation>此语句必须位于“choice”或“correct”语句之后</translation>
+        </message>
+        <message>
+            <source>expected &quot;answer at TIME&quot; after a &quot;question&quot; statement</source>
+            <translation>应在“question”语句之后写“answer at TIME”</translation>
+        </message>
+        <message>
+            <source>the answer time must not be earlier than the question time</source>
+            <translation>答案的时间不能早于问题的时间</translation>
+        </message>
+        <message>
+            <source>an option name</source>
+            <translation>选项名称</translation>
+        </message>
+        <message>
+            <source>unknown option &quot;{0}&quot;</source>
+            <translation>未知选项“{0}”</translation>
+        </message>
+        <message>
+            <source>expected &quot;latency&quot;, &quot;loss&quot;, &quot;duplicate&quot; or &quot;reorder&quot; after &quot;link&quot;</source>
+            <translation>“link”之后应为“latency”、“loss”、“duplicate”或“reorder”</translation>
+        </message>
+        <message>
+            <source>line {0}: {1}</source>
+            <translation>第 {0} 行：{1}</translation>
+        </message>
+        <message>
+            <source>unexpected end of line: expected {0}</source>
+            <translation>行意外结束：缺少{0}</translation>
+        </message>
+        <message>
+            <source>unexpected end of line: expected text</source>
+            <translation>行意外结束：缺少文本</translation>
+        </message>
+        <message>
+            <source>a duration</source>
+            <translation>时长</translation>
+        </message>
+        <message>
+            <source>invalid duration &quot;{0}&quot;: expected a value such as 500ms, 90s or 5m</source>
+            <translation>时长“{0}”无效：应为 500ms、90s 或 5m 这样的值</translation>
+        </message>
+        <message>
+            <source>a percentage</source>
+            <translation>百分比</translation>
+        </message>
+        <message>
+            <source>invalid percentage &quot;{0}&quot;: expected a value from 0% to 100%</source>
+            <translation>百分比“{0}”无效：应为 0% 到 100% 之间的值</translation>
+        </message>
+        <message>
+            <source>invalid value &quot;{0}&quot;: expected {1}</source>
+            <translation>值“{0}”无效：应为{1}</translation>
+        </message>
+        <message>
+            <source>a latency</source>
+            <translation>延迟</translation>
+        </message>
+        <message>
+            <source>invalid latency &quot;{0}&quot;: expected a value such as 5ms, 1ms..5ms or 5ms~40%</source>
+            <translation>延迟“{0}”无效：应为 5ms、1ms..5ms 或 5ms~40% 这样的值</translation>
+        </message>
+        <message>
+            <source>a node name</source>
+            <translation>节点名称</translation>
+        </message>
+        <message>
+            <source>unexpected end of line: expected a node name</source>
+            <translation>行意外结束：缺少节点名称</translation>
+        </message>
+        <message>
+            <source>a hexadecimal key</source>
+            <translation>十六进制密钥</translation>
+        </message>
+        <message>
+            <source>invalid key: expected 16, 24 or 32 bytes in hexadecimal</source>
+            <translation>密钥无效：应为十六进制表示的 16、24 或 32 字节</translation>
+        </message>
+        <message>
+            <source>a state</source>
+            <translation>状态</translation>
+        </message>
+        <message>
+            <source>invalid state &quot;{0}&quot;: expected alive, suspect, dead, left or unlisted</source>
+            <translation>状态“{0}”无效：应为 alive、suspect、dead、left 或 unlisted</translation>
+        </message>
+        <message>
+            <source>unexpected argument &quot;{0}&quot;</source>
+            <translation>多余的参数“{0}”</translation>
+        </message>
+        <message>
+            <source>expected &quot;yes&quot; or &quot;no&quot;</source>
+            <translation>应为“yes”或“no”</translation>
+        </message>
+        <message>
+            <source>the prediction is true, but its choice is not marked &quot;correct&quot;</source>
+            <translation>预测成立，但该选项未标记为“correct”</translation>
+        </message>
+        <message>
+            <source>option names and values cannot contain whitespace or &quot;#&quot;</source>
+            <translation>选项名称和值不能包含空白字符或“#”</translation>
+        </message>
+        <message>
+            <source>specify at least one option to compare</source>
+            <translation>请至少指定一个要对比的选项</translation>
+        </message>
+        <message>
+            <source>&quot;{0}&quot;: {1}</source>
+            <translation>“{0}”：{1}</translation>
+        </message>
+        <message>
+            <source>the message text must be a single line</source>
+            <translation>消息文本必须为单行</translation>
+        </message>
+        <message>
+            <source>cannot record the action &quot;{0}&quot;: {1}</source>
+            <translation>无法记录操作“{0}”：{1}</translation>
+        </message>
+        <message>
+            <source>it cannot be represented exactly in script syntax</source>
+            <translation>脚本语法无法准确表示该操作</translation>
+        </message>
+        <message>
+            <source>cannot replay &quot;{0}&quot;: its recorded position does not occur in this run</source>
+            <translation>无法重放“{0}”：本次运行中不存在所记录的位置</translation>
+        </message>
+        <message>
+            <source>a run supports at most {0} actions</source>
+            <translation>一次运行最多支持 {0} 个操作</translation>
+        </message>
+        <message>
+            <source>an action can target only one node</source>
+            <translation>一个操作只能针对一个节点</translation>
+        </message>
+        <message>
+            <source>a packet ID</source>
+            <translation>数据包编号</translation>
+        </message>
+        <message>
+            <source>an event count</source>
+            <translation>事件数</translation>
+        </message>
+        <message>
+            <source>a trace hash</source>
+            <translation>轨迹哈希</translation>
+        </message>
+        <message>
+            <source>invalid trace hash: expected 16 hexadecimal digits</source>
+            <translation>轨迹哈希无效：应为 16 位十六进制数字</translation>
+        </message>
+        <message>
+            <source>the saved run exceeds the size limit of 4 MiB</source>
+            <translation>保存的运行超过 4 MiB 的大小限制</translation>
+        </message>
+        <message>
+            <source>not a saved run: expected &quot;{0}&quot; as the first line</source>
+            <translation>不是保存的运行：第一行应为“{0}”</translation>
+        </message>
+        <message>
+            <source>missing &quot;script&quot; section</source>
+            <translation>缺少“script”部分</translation>
+        </message>
+        <message>
+            <source>actions must be in chronological order</source>
+            <translation>操作必须按时间顺序排列</translation>
+        </message>
+        <message>
+            <source>missing &quot;hash&quot; line before the script</source>
+            <translation>脚本之前缺少“hash”行</translation>
+        </message>
+        <message>
+            <source>missing &quot;end&quot; line before the script</source>
+            <translation>脚本之前缺少“end”行</translation>
+        </message>
+        <message>
+            <source>a lab supports at most {0} branches</source>
+            <translation>实验室最多支持 {0} 个分支</translation>
+        </message>
+        <message>
+            <source>nothing to undo</source>
+            <translation>没有可撤销的操作</translation>
+        </message>
+        <message>
+            <source>nothing to redo</source>
+            <translation>没有可重做的操作</translation>
+        </message>
+        <message>
+            <source>the branch name must be a single non-empty line</source>
+            <translation>分支名称必须为单行且不能为空</translation>
+        </message>
+        <message>
+            <source>Without a refutation, the suspect will be declared dead in {0}.</source>
+            <translation>若无反驳，该可疑节点将在 {0}后被判定失效。</translation>
+        </message>
+        <message>
+            <source>{0} suspects {1}, which a peer listed as suspect or dead in a push/pull</source>
+            <translation>{0} 怀疑 {1}，因为对端在推拉同步中将其列为可疑或失效</translation>
+        </message>
+        <message>
+            <source>{0} suspects {1}: no ack within {2}, and no helpers were available</source>
+            <translation>{0} 怀疑 {1}：{2}内未收到应答，且没有可用的协助节点</translation>
+        </message>
+        <message>
+            <source>{0}. The TCP ping also failed</source>
+            <translation>{0}。TCP ping 也失败了</translation>
+        </message>
+        <message>
+            <source>{0} suspects {1} based on a suspect message from {2}</source>
+            <translation>{0} 根据 {2} 发起的 suspect 消息怀疑 {1}</translation>
+        </message>
+        <message>
+            <source>{0}. {1}</source>
+            <translation>{0}。{1}</translation>
+        </message>
+        <message>
+            <source>{0} independently confirmed the suspicion of {1}</source>
+            <translation>{0} 独立确认了对 {1} 的怀疑</translation>
+        </message>
+        <message>
+            <source>{0} received a confirmation that {1} also suspects {2}</source>
+            <translation>{0} 收到确认：{1} 也怀疑 {2}</translation>
+        </message>
+        <message>
+            <source>{0}. Without a refutation, the suspect will be declared dead in {1}.</source>
+            <translation>{0}。若无反驳，该可疑节点将在 {1}后被判定失效。</translation>
+        </message>
+        <message>
+            <source>{0} cleared its suspicion: {1} refuted it with incarnation {2}.</source>
+            <translation>{0} 解除了怀疑：{1} 已用 incarnation {2} 反驳。</translation>
+        </message>
+        <message>
+            <source>{0} declared {1} dead: the suspicion timed out without a refutation.</source>
+            <translation>{0} 判定 {1} 失效：怀疑已超时，未收到反驳。</translation>
+        </message>
+        <message>
+            <source>{0} marked {1} dead based on a dead message from {2}.</source>
+            <translation>{0} 根据 {2} 发起的 dead 消息将 {1} 标记为失效。</translation>
+        </message>
+        <message>
+            <source>{0} is leaving the cluster gracefully.</source>
+            <translation>{0} 正在正常离开集群。</translation>
+        </message>
+        <message>
+            <source>{0} marked {1} as left after a graceful leave.</source>
+            <translation>{1} 正常离开，{0} 将其标记为已离开。</translation>
+        </message>
+        <message>
+            <source>{0} started.</source>
+            <translation>{0} 已启动。</translation>
+        </message>
+        <message>
+            <source>{0} added {1} to its member list.</source>
+            <translation>{0} 已将 {1} 加入成员表。</translation>
+        </message>
+        <message>
+            <source>{0} added {1} to its member list at incarnation {2}.</source>
+            <translation>{0} 已将 {1} 加入成员表，incarnation 为 {2}。</translation>
+        </message>
+        <message>
+            <source>{0} announced new metadata at incarnation {1}.</source>
+            <translation>{0} 发布了新的元数据，incarnation 为 {1}。</translation>
+        </message>
+        <message>
+            <source>{0} received new metadata for {1} at incarnation {2}.</source>
+            <translation>{0} 收到 {1} 的新元数据，incarnation 为 {2}。</translation>
+        </message>
+        <message>
+            <source>{0} detected a name conflict: {1} also uses the name {2}.</source>
+            <translation>{0} 检测到名称冲突：{1} 也在使用名称 {2}。</translation>
+        </message>
+        <message>
+            <source>{0} detected a name conflict: {1} and {3} both use the name {2}. It kept the entry for {3}.</source>
+            <translation>{0} 检测到名称冲突：{1} 和 {3} 都在使用名称 {2}。已保留 {3} 的条目。</translation>
+        </message>
+        <message>
+            <source>{0} is now listed under the name {1}.</source>
+            <translation>{0} 现已以名称 {1} 列入成员表。</translation>
+        </message>
+        <message>
+            <source>{0} will not be listed until its peers reap {1}, which already uses the name {2}.</source>
+            <translation>名称 {2} 已被 {1} 占用。在其他节点清除 {1} 之前，{0} 不会被列入成员表。</translation>
+        </message>
+        <message>
+            <source>{0} reaped {1}, which had been marked dead or left for more than {2}.</source>
+            <translation>{0} 已清除 {1}：该节点失效或离开已超过 {2}。</translation>
+        </message>
+        <message>
+            <source>{0} refuted a stale entry for itself with incarnation {1}.</source>
+            <translation>{0} 用 incarnation {1} 反驳了关于自身的过期条目。</translation>
+        </message>
+        <message>
+            <source>{0} refuted a suspicion from {1} with incarnation {2}.</source>
+            <translation>{0} 用 incarnation {2} 反驳了 {1} 的怀疑。</translation>
+        </message>
+        <message>
+            <source>{0} received an ack from {1} after {2}.</source>
+            <translation>{0} 在 {2}后收到 {1} 的应答。</translation>
+        </message>
+        <message>
+            <source>{0} received an ack from {1} during indirect probing, after the {2} timeout.</source>
+            <translation>{0} 在 {2}超时后的间接探测期间收到 {1} 的应答。</translation>
+        </message>
+        <message>
+            <source>{0} received an ack from {1} only over TCP, which counts as a successful probe.</source>
+            <translation>{0} 仅通过 TCP 收到 {1} 的应答，探测视为成功。</translation>
+        </message>
+        <message>
+            <source>{0} received no ack from {1} before the probe ended. No helpers were available.</source>
+            <translation>{0} 在探测结束前未收到 {1} 的应答，且没有可用的协助节点。</translation>
+        </message>
+        <message>
+            <source>The health score of {0} changed to {1}. Its probe interval is now {2}.</source>
+            <translation>{0} 的健康分变为 {1}，探测间隔现为 {2}。</translation>
+        </message>
+        <message numerus="yes">
+            <source>Without a refutation, the suspect will be declared dead in {0}, or in {1} with {2} confirmations.</source>
+            <translation>
+                <numerusform>若无反驳，该可疑节点将在 {0}后被判定失效；获得 {2} 次确认则缩短为 {1}。</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} suspects {1}: no direct ack within {2} and no indirect ack through {3} helpers</source>
+            <translation>
+                <numerusform>{0} 怀疑 {1}：{2}内未收到直接应答，经 {3} 个协助节点也未收到间接应答</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} received no ack from {1} before the probe ended. {2} of {3} helpers returned a nack in time.</source>
+            <translation>
+                <numerusform>{0} 在探测结束前未收到 {1} 的应答。{3} 个协助节点中有 {2} 个及时返回了否定应答。</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} completed a push/pull with {1} and received {2} entries.</source>
+            <translation>
+                <numerusform>{0} 与 {1} 完成推拉同步，收到 {2} 个条目。</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>No leave message sent: the cluster does not list the local node</source>
+            <translation>未发送离开消息：集群未列出本地节点</translation>
+        </message>
+        <message>
+            <source>No leave message sent: the local node&apos;s name belongs to the node at {0}</source>
+            <translation>未发送离开消息：本地节点的名称属于位于 {0} 的节点</translation>
+        </message>
+        <message>
+            <source>Left the cluster (no peers to notify)</source>
+            <translation>已离开集群（没有需要通知的节点）</translation>
+        </message>
+        <message>
+            <source>Cannot update the local node: it has left the cluster</source>
+            <translation>无法更新本地节点：它已离开集群</translation>
+        </message>
+        <message>
+            <source>Updated (no peers to notify)</source>
+            <translation>已更新（没有需要通知的节点）</translation>
+        </message>
+        <message>
+            <source>Message too large for UDP: {0} bytes (maximum {1}). Send it over TCP instead.</source>
+            <translation>消息过大，无法通过 UDP 发送：{0} 字节（上限 {1} 字节）。请改用 TCP 发送。</translation>
+        </message>
+        <message>
+            <source>{0} advertises an invalid address</source>
+            <translation>{0} 通告的地址无效</translation>
+        </message>
+        <message>
+            <source>Sent to {0} (UDP, {1} B, unacknowledged)</source>
+            <translation>已发送至 {0}（UDP，{1} 字节，无送达确认）</translation>
+        </message>
+        <message>
+            <source>{0}. The packet exceeds {1} bytes and may be fragmented.</source>
+            <translation>{0}。数据包超过 {1} 字节，可能被分片。</translation>
+        </message>
+        <message>
+            <source>Unknown node: {0}</source>
+            <translation>未知节点：{0}</translation>
+        </message>
+        <message>
+            <source>Cannot send to {0}: a node name is required</source>
+            <translation>无法发送至 {0}：必须指定节点名称</translation>
+        </message>
+        <message>
+            <source>Message too large: {0} bytes (maximum {1})</source>
+            <translation>消息过大：{0} 字节（上限 {1} 字节）</translation>
+        </message>
+        <message>
+            <source>Message too large for a broadcast: {0} bytes (maximum {1}). Send it over TCP instead.</source>
+            <translation>消息过大，无法广播：{0} 字节（上限 {1} 字节）。请改用 TCP 发送。</translation>
+        </message>
+        <message>
+            <source>Queued</source>
+            <translation>已排队</translation>
+        </message>
+        <message>
+            <source>Queued (no peers yet)</source>
+            <translation>已排队（尚无其他节点）</translation>
+        </message>
+        <message>
+            <source>the cluster is not encrypted, so a key would isolate the local node (disable incoming and outgoing verification first)</source>
+            <translation>集群未加密，添加密钥会使本地节点被隔离（请先关闭入站和出站校验）</translation>
+        </message>
+        <message>
+            <source>the cluster is not encrypted</source>
+            <translation>集群未加密</translation>
+        </message>
+        <message>
+            <source>Key added</source>
+            <translation>密钥已添加</translation>
+        </message>
+        <message>
+            <source>Cannot add the key: {0}</source>
+            <translation>无法添加密钥：{0}</translation>
+        </message>
+        <message>
+            <source>Primary key changed</source>
+            <translation>主密钥已更改</translation>
+        </message>
+        <message>
+            <source>Cannot change the primary key: {0}</source>
+            <translation>无法更改主密钥：{0}</translation>
+        </message>
+        <message>
+            <source>Key removed</source>
+            <translation>密钥已移除</translation>
+        </message>
+        <message>
+            <source>Cannot remove the key: {0}</source>
+            <translation>无法移除密钥：{0}</translation>
+        </message>
+        <message>
+            <source>Incoming plaintext: rejected</source>
+            <translation>入站明文：拒绝</translation>
+        </message>
+        <message>
+            <source>Incoming plaintext: accepted</source>
+            <translation>入站明文：接受</translation>
+        </message>
+        <message>
+            <source>outgoing traffic: encrypted</source>
+            <translation>出站流量：加密</translation>
+        </message>
+        <message>
+            <source>outgoing traffic: not encrypted</source>
+            <translation>出站流量：不加密</translation>
+        </message>
+        <message>
+            <source>{0}, {1} (takes effect when a key is installed)</source>
+            <translation>{0}、{1}（安装密钥后生效）</translation>
+        </message>
+        <message>
+            <source>No peers to send to</source>
+            <translation>没有可接收的节点</translation>
+        </message>
+        <message>
+            <source>Sent to {0} of {1} peers</source>
+            <translation>已发送至 {1} 个节点中的 {0} 个</translation>
+        </message>
+        <message>
+            <source>{0} (not relayed by memberlist)</source>
+            <translation>{0}（memberlist 不会转发）</translation>
+        </message>
+        <message>
+            <source>{0} (relayed only by Swimscope nodes)</source>
+            <translation>{0}（仅由 Swimscope 节点转发）</translation>
+        </message>
+        <message>
+            <source>{0} (relayed by the recipients)</source>
+            <translation>{0}（由接收节点继续转发）</translation>
+        </message>
+        <message>
+            <source>Dropped because the broadcast queue is full. {0}</source>
+            <translation>广播队列已满，消息被丢弃。{0}</translation>
+        </message>
+        <message>
+            <source>Left the cluster and notified peers</source>
+            <translation>已离开集群并通知其他节点</translation>
+        </message>
+        <message>
+            <source>Update broadcast with incarnation {0}</source>
+            <translation>更新已广播（incarnation {0}）</translation>
+        </message>
+        <message>
+            <source>Left the cluster, but timed out before all peers were notified</source>
+            <translation>已离开集群，但在通知完所有节点之前超时</translation>
+        </message>
+        <message>
+            <source>Updated, but timed out before all peers were notified</source>
+            <translation>已更新，但在通知完所有节点之前超时</translation>
+        </message>
+        <message numerus="yes">
+            <source>Sent to all {0} peers</source>
+            <translation>
+                <numerusform>已发送至全部 {0} 个节点</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>alive message for &quot;{0}&quot; has invalid protocol versions ({1})</source>
+            <translation>“{0}”的 alive 消息带有无效的协议版本（{1}）</translation>
+        </message>
+        <message>
+            <source>node &quot;{0}&quot; rejected: {1}</source>
+            <translation>已拒绝节点“{0}”：{1}</translation>
+        </message>
+        <message>
+            <source>name too long</source>
+            <translation>名称过长</translation>
+        </message>
+        <message>
+            <source>metadata too large</source>
+            <translation>元数据过大</translation>
+        </message>
+        <message>
+            <source>member list size limit exceeded</source>
+            <translation>超过成员表的大小上限</translation>
+        </message>
+        <message>
+            <source>missing protocol versions</source>
+            <translation>缺少协议版本</translation>
+        </message>
+        <message>
+            <source>node &quot;{0}&quot; rejected: {1} is not in the allowlist</source>
+            <translation>已拒绝节点“{0}”：{1} 不在允许列表中</translation>
+        </message>
+        <message>
+            <source>node &quot;{0}&quot; rejected: the member list is full</source>
+            <translation>已拒绝节点“{0}”：成员表已满</translation>
+        </message>
+        <message>
+            <source>suspect or dead message for &quot;{0}&quot; dropped: sender name too long ({1} bytes)</source>
+            <translation>已丢弃关于“{0}”的 suspect 或 dead 消息：发送者名称过长（{1} 字节）</translation>
+        </message>
+        <message>
+            <source>Node &apos;{0}&apos; delegate protocol version ({1}) is incompatible: [{2}, {3}]</source>
+            <translation>节点“{0}”的 delegate 协议版本（{1}）不兼容：[{2}, {3}]</translation>
+        </message>
+        <message>
+            <source>Node &apos;{0}&apos; protocol version ({1}) is incompatible: [{2}, {3}]</source>
+            <translation>节点“{0}”的协议版本（{1}）不兼容：[{2}, {3}]</translation>
+        </message>
+        <message>
+            <source>the node has not been started</source>
+            <translation>节点尚未启动</translation>
+        </message>
+        <message>
+            <source>local node metadata truncated from {0} to {1} bytes</source>
+            <translation>本地节点的元数据已从 {0} 字节截断为 {1} 字节</translation>
+        </message>
+        <message>
+            <source>the protocol version must be 1 to 5 and within the advertised range</source>
+            <translation>协议版本必须为 1 到 5，且在通告的范围内</translation>
+        </message>
+        <message>
+            <source>the delegate version must be within the advertised range</source>
+            <translation>delegate 协议版本必须在通告的范围内</translation>
+        </message>
+        <message>
+            <source>the TCP timeout must be greater than 0</source>
+            <translation>TCP 超时必须大于零</translation>
+        </message>
+        <message>
+            <source>the probe timeout must be greater than 0</source>
+            <translation>探测超时必须大于零</translation>
+        </message>
+        <message>
+            <source>intervals must not be negative (0 disables an interval)</source>
+            <translation>间隔不能为负（0 表示禁用）</translation>
+        </message>
+        <message>
+            <source>the retransmit multiplier must be 1 to 100</source>
+            <translation>重传倍数必须为 1 到 100</translation>
+        </message>
+        <message>
+            <source>the suspicion multipliers must be 1 to 100</source>
+            <translation>怀疑倍数必须为 1 到 100</translation>
+        </message>
+        <message>
+            <source>the awareness multiplier must be 1 to 1000</source>
+            <translation>健康感知倍数必须为 1 到 1000</translation>
+        </message>
+        <message>
+            <source>the number of indirect checks and of gossip nodes must not exceed {0}</source>
+            <translation>间接探测数和 Gossip 节点数不能超过 {0}</translation>
+        </message>
+        <message>
+            <source>the UDP buffer size must be 256 to 65507 bytes</source>
+            <translation>UDP 缓冲区大小必须为 256 到 65507 字节</translation>
+        </message>
+        <message>
+            <source>the node name must not be empty</source>
+            <translation>节点名称不能为空</translation>
+        </message>
+        <message>
+            <source>the node name must not exceed 255 bytes</source>
+            <translation>节点名称不能超过 255 字节</translation>
+        </message>
+        <message>
+            <source>the advertise address must be an IPv4 or IPv6 address</source>
+            <translation>通告地址必须是 IPv4 或 IPv6 地址</translation>
+        </message>
+        <message>
+            <source>the advertise address must not be a wildcard, multicast or broadcast address</source>
+            <translation>通告地址不能是通配、组播或广播地址</translation>
+        </message>
+        <message>
+            <source>the advertise port must not be 0</source>
+            <translation>通告端口不能为 0</translation>
+        </message>
+        <message>
+            <source>the advertise address {0} is not in the allowlist</source>
+            <translation>通告地址 {0} 不在允许列表中</translation>
+        </message>
+        <message>
+            <source>message type not valid over UDP</source>
+            <translation>该消息类型不能通过 UDP 传输</translation>
+        </message>
+        <message>
+            <source>packet dropped ({0}): {1}</source>
+            <translation>数据包已丢弃（{0}）：{1}</translation>
+        </message>
+        <message>
+            <source>ping ignored: the required source node name is missing</source>
+            <translation>已忽略 ping：缺少必需的源节点名称</translation>
+        </message>
+        <message>
+            <source>indirect ping dropped: invalid target address</source>
+            <translation>已丢弃间接 ping：目标地址无效</translation>
+        </message>
+        <message>
+            <source>alive message for &quot;{0}&quot; has an invalid address length ({1} bytes)</source>
+            <translation>“{0}”的 alive 消息地址长度无效（{1} 字节）</translation>
+        </message>
+        <message>
+            <source>alive message for &quot;{0}&quot; dropped: the sender is not in the allowlist</source>
+            <translation>已丢弃“{0}”的 alive 消息：发送者不在允许列表中</translation>
+        </message>
+        <message>
+            <source>alive message for &quot;{0}&quot; dropped: {1} is not in the allowlist</source>
+            <translation>已丢弃“{0}”的 alive 消息：{1} 不在允许列表中</translation>
+        </message>
+        <message>
+            <source>No response from {0}</source>
+            <translation>{0} 无响应</translation>
+        </message>
+        <message>
+            <source>indirect ping dropped: too many pending requests</source>
+            <translation>已丢弃间接 ping：待处理的请求过多</translation>
+        </message>
+        <message>
+            <source>Ack from {0}</source>
+            <translation>收到 {0} 的应答</translation>
+        </message>
+        <message>
+            <source>Cannot send a ping to {0}: {1}</source>
+            <translation>无法向 {0} 发送 ping：{1}</translation>
+        </message>
+        <message>
+            <source>key mismatch: {0} uses a gossip key that is not installed</source>
+            <translation>密钥不匹配：{0} 使用的 Gossip 密钥未安装</translation>
+        </message>
+        <message>
+            <source>{0} uses encryption, but no gossip key is configured</source>
+            <translation>{0} 使用加密，但未配置 Gossip 密钥</translation>
+        </message>
+        <message>
+            <source>{0} does not use encryption, but a gossip key is configured</source>
+            <translation>{0} 未使用加密，但已配置 Gossip 密钥</translation>
+        </message>
+        <message>
+            <source>{0} uses a different cluster label</source>
+            <translation>{0} 使用了不同的集群标签（label）</translation>
+        </message>
+        <message>
+            <source>{0} closed the connection without a response (possibly a label mismatch or not a memberlist port)</source>
+            <translation>{0} 未响应即关闭了连接（可能是标签（label）不匹配，或不是 memberlist 端口）</translation>
+        </message>
+        <message>
+            <source>{0} closed the connection before the message was complete</source>
+            <translation>{0} 在消息传输完成前关闭了连接</translation>
+        </message>
+        <message>
+            <source>invalid message from {0}: {1}</source>
+            <translation>来自 {0} 的消息无效：{1}</translation>
+        </message>
+        <message>
+            <source>cannot connect to {0}: {1}</source>
+            <translation>无法连接到 {0}：{1}</translation>
+        </message>
+        <message>
+            <source>connection to {0} failed: {1}</source>
+            <translation>与 {0} 的连接中断：{1}</translation>
+        </message>
+        <message>
+            <source>TCP connection closed: the node has not been started</source>
+            <translation>TCP 连接已关闭：节点尚未启动</translation>
+        </message>
+        <message>
+            <source>TCP connection closed: incomplete messages exceed the buffer limit</source>
+            <translation>TCP 连接已关闭：未完成的消息超过缓冲区上限</translation>
+        </message>
+        <message>
+            <source>push/pull rejected: {0} are already in progress</source>
+            <translation>已拒绝推拉同步：已有 {0} 个正在进行</translation>
+        </message>
+        <message>
+            <source>Sent to {0} (TCP, {1} B)</source>
+            <translation>已发送至 {0}（TCP，{1} 字节）</translation>
+        </message>
+        <message>
+            <source>unexpected message type on an inbound TCP connection</source>
+            <translation>入站 TCP 连接上出现意外的消息类型</translation>
+        </message>
+        <message>
+            <source>{0} returned an error: {1}</source>
+            <translation>{0} 返回错误：{1}</translation>
+        </message>
+        <message>
+            <source>unexpected response from {0}</source>
+            <translation>{0} 返回了意外的响应</translation>
+        </message>
+        <message>
+            <source>TCP connection closed: no complete message within {0}</source>
+            <translation>TCP 连接已关闭：{0} 内未收到完整消息</translation>
+        </message>
+        <message>
+            <source>Sent to {0} (TCP, {1} B), but the peer did not close the connection within {2} and may not have read the message</source>
+            <translation>已发送至 {0}（TCP，{1} 字节），但对端未在 {2} 内关闭连接，可能未读取该消息</translation>
+        </message>
+        <message>
+            <source>no response within {0}</source>
+            <translation>{0} 内无响应</translation>
+        </message>
+        <message>
+            <source>Cannot send to {0}: {1}</source>
+            <translation>无法发送至 {0}：{1}</translation>
+        </message>
+        <message>
+            <source>TCP connection closed: received an in-memory member list instead of encoded data</source>
+            <translation>TCP 连接已关闭：收到的是内存中的成员表，而不是编码后的数据</translation>
+        </message>
+        <message>
+            <source>push/pull rejected: {0}</source>
+            <translation>已拒绝推拉同步：{0}</translation>
+        </message>
+        <message>
+            <source>push/pull with {0} rejected: {1}</source>
+            <translation>已拒绝与 {0} 的推拉同步：{1}</translation>
+        </message>
+        <message>
+            <source>Cannot join: the local node has left and must be restarted first</source>
+            <translation>无法加入：本地节点已离开，必须先重启</translation>
+        </message>
+        <message>
+            <source>{0} seeds skipped (at most {1} per join)</source>
+            <translation>已跳过 {0} 个种子节点（每次加入最多 {1} 个）</translation>
+        </message>
+        <message>
+            <source>a node name is required (use NAME/HOST:PORT)</source>
+            <translation>必须指定节点名称（请使用 NAME/HOST:PORT 格式）</translation>
+        </message>
+        <message>
+            <source>no address</source>
+            <translation>没有地址</translation>
+        </message>
+        <message>
+            <source>Cannot join: no seed specified</source>
+            <translation>无法加入：未指定种子节点</translation>
+        </message>
+        <message>
+            <source>Joined through {0} ({1} listed)</source>
+            <translation>已通过 {0} 加入（列有 {1}）</translation>
+        </message>
+        <message>
+            <source>{0}. Failed seeds: {1}</source>
+            <translation>{0}。失败的种子节点：{1}</translation>
+        </message>
+        <message>
+            <source>node &quot;{0}&quot; has an invalid address length ({1} bytes)</source>
+            <translation>节点“{0}”的地址长度无效（{1} 字节）</translation>
+        </message>
+        <message>
+            <source>key size must be 16, 24 or 32 bytes</source>
+            <translation>密钥长度必须为 16、24 或 32 字节</translation>
+        </message>
+        <message>
+            <source>OpenSSL rejected the key</source>
+            <translation>OpenSSL 拒绝了该密钥</translation>
+        </message>
+        <message>
+            <source>the encrypted block is empty</source>
+            <translation>加密块为空</translation>
+        </message>
+        <message>
+            <source>unsupported encryption version</source>
+            <translation>不支持的加密版本</translation>
+        </message>
+        <message>
+            <source>the encrypted block is too short</source>
+            <translation>加密块过短</translation>
+        </message>
+        <message>
+            <source>no installed key can decrypt the message</source>
+            <translation>已安装的密钥均无法解密该消息</translation>
+        </message>
+        <message>
+            <source>compound message has no part count</source>
+            <translation>复合消息缺少分段计数</translation>
+        </message>
+        <message>
+            <source>compound message has a truncated length table</source>
+            <translation>复合消息的长度表被截断</translation>
+        </message>
+        <message>
+            <source>received HTTP instead of memberlist traffic</source>
+            <translation>收到的是 HTTP，而不是 memberlist 流量</translation>
+        </message>
+        <message>
+            <source>received TLS instead of memberlist traffic</source>
+            <translation>收到的是 TLS，而不是 memberlist 流量</translation>
+        </message>
+        <message>
+            <source>received SSH instead of memberlist traffic</source>
+            <translation>收到的是 SSH，而不是 memberlist 流量</translation>
+        </message>
+        <message>
+            <source>a non-empty keyring requires a primary key</source>
+            <translation>非空的密钥环必须有主密钥</translation>
+        </message>
+        <message>
+            <source>the key is not in the keyring</source>
+            <translation>该密钥不在密钥环中</translation>
+        </message>
+        <message>
+            <source>the primary key cannot be removed</source>
+            <translation>主密钥不能移除</translation>
+        </message>
+        <message>
+            <source>missing cluster label</source>
+            <translation>缺少集群标签（label）</translation>
+        </message>
+        <message>
+            <source>unexpected label header (a proxy should have removed it)</source>
+            <translation>意外的标签（label）头（本应由代理服务器移除）</translation>
+        </message>
+        <message>
+            <source>the label is empty</source>
+            <translation>标签（label）为空</translation>
+        </message>
+        <message>
+            <source>cluster label mismatch</source>
+            <translation>集群标签（label）不匹配</translation>
+        </message>
+        <message>
+            <source>{0} body is not a msgpack map</source>
+            <translation>{0} 的消息体不是 msgpack 映射</translation>
+        </message>
+        <message>
+            <source>{0} has an invalid or truncated field name</source>
+            <translation>{0} 中有无效或被截断的字段名</translation>
+        </message>
+        <message>
+            <source>{0} has an invalid or truncated field value</source>
+            <translation>{0} 中有无效或被截断的字段值</translation>
+        </message>
+        <message>
+            <source>empty packet</source>
+            <translation>数据包为空</translation>
+        </message>
+        <message>
+            <source>truncated label header</source>
+            <translation>标签（label）头被截断</translation>
+        </message>
+        <message>
+            <source>checksum mismatch</source>
+            <translation>校验和不匹配</translation>
+        </message>
+        <message>
+            <source>missing message type byte</source>
+            <translation>缺少消息类型字节</translation>
+        </message>
+        <message>
+            <source>too many nested compound or compressed messages</source>
+            <translation>复合消息或压缩消息的嵌套层数过多</translation>
+        </message>
+        <message>
+            <source>unexpected message type {0} ({1}) in a UDP packet</source>
+            <translation>UDP 数据包中出现意外的消息类型 {0}（{1}）</translation>
+        </message>
+        <message>
+            <source>more than {0} messages in one packet</source>
+            <translation>单个数据包中的消息超过 {0} 条</translation>
+        </message>
+        <message>
+            <source>compound message truncated (missing parts: {0})</source>
+            <translation>复合消息被截断（缺少 {0} 个分段）</translation>
+        </message>
+        <message>
+            <source>unknown compression algorithm</source>
+            <translation>未知的压缩算法</translation>
+        </message>
+        <message>
+            <source>corrupt compressed data</source>
+            <translation>压缩数据已损坏</translation>
+        </message>
+        <message>
+            <source>decompressed packet exceeds the size limit</source>
+            <translation>数据包解压后超过大小上限</translation>
+        </message>
+        <message>
+            <source>TCP message exceeds the size limit</source>
+            <translation>TCP 消息超过大小上限</translation>
+        </message>
+        <message>
+            <source>connection closed before any data was received</source>
+            <translation>连接在收到任何数据之前已关闭</translation>
+        </message>
+        <message>
+            <source>connection closed before the message was complete</source>
+            <translation>连接在消息传输完成前已关闭</translation>
+        </message>
+        <message>
+            <source>message is shorter than its declared length</source>
+            <translation>消息短于其声明的长度</translation>
+        </message>
+        <message>
+            <source>message not encrypted (encryption required)</source>
+            <translation>消息未加密（要求加密）</translation>
+        </message>
+        <message>
+            <source>message encrypted, but no key is configured</source>
+            <translation>消息已加密，但未配置密钥</translation>
+        </message>
+        <message>
+            <source>encrypted block exceeds the size limit</source>
+            <translation>加密块超过大小上限</translation>
+        </message>
+        <message>
+            <source>unexpected message type {0} ({1}) on a TCP connection</source>
+            <translation>TCP 连接上出现意外的消息类型 {0}（{1}）</translation>
+        </message>
+        <message>
+            <source>malformed compressed message</source>
+            <translation>压缩消息格式错误</translation>
+        </message>
+        <message>
+            <source>decompressed message exceeds the size limit</source>
+            <translation>消息解压后超过大小上限</translation>
+        </message>
+        <message>
+            <source>decompressed message is empty</source>
+            <translation>消息解压后为空</translation>
+        </message>
+        <message>
+            <source>the message is malformed</source>
+            <translation>消息格式有误</translation>
+        </message>
+        <message>
+            <source>user message exceeds the size limit</source>
+            <translation>用户消息超过大小上限</translation>
+        </message>
+        <message>
+            <source>push/pull node count exceeds the limit</source>
+            <translation>推拉同步的节点数超过上限</translation>
+        </message>
+        <message>
+            <source>user state exceeds the size limit</source>
+            <translation>用户状态超过大小上限</translation>
+        </message>
+        <message>
+            <source>push/pull contains fewer nodes than its header declares</source>
+            <translation>推拉同步的节点数少于其消息头声明的数量</translation>
+        </message>
+        <message>
+            <source>user state is shorter than its declared length</source>
+            <translation>用户状态短于其声明的长度</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
         <message>
-            <source>Join the cluster of this member; may be repeated.</source>
-            <translation>加入该成员所在的集群；可重复给出。</translation>
+            <source>Profile “%1” not found</source>
+            <translation>找不到连接配置“%1”</translation>
         </message>
         <message>
-            <source>Open the demo with N nodes inside this process (5).</source>
-            <translation>在本进程内打开 N 个节点的演示（5）。</translation>
+            <source>Join the cluster through this seed; repeatable.</source>
+            <translation>通过此种子加入集群；可重复指定。</translation>
         </message>
         <message>
-            <source>Our name in the cluster.</source>
-            <translation>本机在集群中的名称。</translation>
+            <source>Join even if the seeds belong to separate clusters, which merges them.</source>
+            <translation>即使种子属于不同集群也加入，这会合并这些集群。</translation>
         </message>
         <message>
-            <source>Address to listen on (0.0.0.0:7946).</source>
-            <translation>监听地址（0.0.0.0:7946）。</translation>
+            <source>With --observe, poll over TCP only and do not ping over UDP.</source>
+            <translation>与 --observe 一起使用时，仅通过 TCP 轮询，不发送 UDP ping。</translation>
         </message>
         <message>
-            <source>Address others find us at.</source>
-            <translation>其他节点访问本机的地址。</translation>
+            <source>Observe the cluster through this node without joining; repeatable.</source>
+            <translation>通过此节点观察集群而不加入；可重复指定。</translation>
         </message>
         <message>
-            <source>The cluster&apos;s label.</source>
-            <translation>集群的标签（label）。</translation>
+            <source>Start a demo cluster of N nodes in this process (default: 5).</source>
+            <translation>在本进程内启动含 N 个节点的演示集群（默认：5）。</translation>
         </message>
         <message>
-            <source>A tag of ours; may be repeated.</source>
-            <translation>本机的一个标签（tag）；可重复给出。</translation>
+            <source>Open a lab with N simulated nodes, a script or a saved run (default: 20).</source>
+            <translation>使用 N 个模拟节点、脚本或已保存的运行打开实验室（默认：20）。</translation>
         </message>
         <message>
-            <source>Our metadata as text.</source>
-            <translation>本机的元数据文本。</translation>
+            <source>Run the lab on loopback sockets, so that external nodes can join.</source>
+            <translation>在回环套接字上运行实验室，以便外部节点加入。</translation>
         </message>
         <message>
-            <source>Run, write screenshots and a summary into this directory, and leave.</source>
-            <translation>运行后将截图和摘要写入该目录，然后退出。</translation>
+            <source>Connect with this saved profile and its keys from the system keyring.</source>
+            <translation>使用此连接配置及其保存在系统密钥环中的密钥进行连接。</translation>
         </message>
         <message>
-            <source>Seconds to run before the screenshots (20).</source>
-            <translation>截图前运行的秒数（20）。</translation>
+            <source>Set the local node&apos;s name.</source>
+            <translation>设置本地节点的名称。</translation>
+        </message>
+        <message>
+            <source>Listen on this address (default: 0.0.0.0:7946).</source>
+            <translation>监听此地址（默认：0.0.0.0:7946）。</translation>
+        </message>
+        <message>
+            <source>Advertise this address to peers (default: auto-detect).</source>
+            <translation>向其他节点通告此地址（默认：自动检测）。</translation>
+        </message>
+        <message>
+            <source>Set the cluster label (default: none).</source>
+            <translation>设置集群标签（默认：无）。</translation>
+        </message>
+        <message>
+            <source>Use this gossip key (base64 or hex); repeatable, primary key first. Other users of this host can see it in the process list. Use --key-file or SWIMSCOPE_KEYS to keep keys private.</source>
+            <translation>使用此 Gossip 密钥（base64 或十六进制）；可重复指定，主密钥在前。本机的其他用户可在进程列表中看到密钥。如需保密，请使用 --key-file 或 SWIMSCOPE_KEYS。</translation>
+        </message>
+        <message>
+            <source>Read gossip keys from a file, primary key first: one per line, a Serf or Consul keyring, or a configuration file.</source>
+            <translation>从文件读取 Gossip 密钥，主密钥在前：可以是每行一个密钥的文件、Serf 或 Consul 的密钥环，或配置文件。</translation>
+        </message>
+        <message>
+            <source>Set the cluster&apos;s application; alertmanager requires --observe (default: auto).</source>
+            <translation>设置集群的应用；alertmanager 需与 --observe 一起使用（默认：auto）。</translation>
+        </message>
+        <message>
+            <source>Set the timing preset, which should match the cluster&apos;s (default: lan).</source>
+            <translation>设置时间参数预设，应与集群一致（默认：lan）。</translation>
+        </message>
+        <message>
+            <source>Add a tag to the local node; repeatable.</source>
+            <translation>为本地节点添加标签；可重复指定。</translation>
+        </message>
+        <message>
+            <source>Set the local node&apos;s metadata.</source>
+            <translation>设置本地节点的元数据。</translation>
+        </message>
+        <message>
+            <source>Set the color theme.</source>
+            <translation>设置颜色主题。</translation>
+        </message>
+        <message>
+            <source>Set the interface language.</source>
+            <translation>设置界面语言。</translation>
+        </message>
+        <message>
+            <source>Save screenshots and a summary to this directory, then exit.</source>
+            <translation>将截图和摘要保存到此目录，然后退出。</translation>
+        </message>
+        <message>
+            <source>Wait this many seconds before taking screenshots (default: 20).</source>
+            <translation>截图前等待的秒数（默认：20）。</translation>
         </message>
         <message>
             <source>Show this help.</source>
@@ -4761,178 +4783,130 @@
             <translation>显示版本。</translation>
         </message>
         <message>
-            <source>--%1 takes a number from 1 to %2</source>
-            <translation>--%1 需要 1 到 %2 之间的数字</translation>
+            <source>Invalid --%1: expected a number from 1 to %2</source>
+            <translation>--%1 无效：应为 1 到 %2 之间的数字</translation>
         </message>
         <message>
-            <source>--%1 is one of %2</source>
-            <translation>--%1 只能是 %2 之一</translation>
+            <source>Invalid --%1: expected one of %2</source>
+            <translation>--%1 无效：应为 %2 之一</translation>
         </message>
         <message>
-            <source>--demo and --join exclude each other</source>
-            <translation>--demo 与 --join 不能同时使用</translation>
+            <source>Cannot combine --profile with --%1</source>
+            <translation>--profile 不能与 --%1 同时使用</translation>
         </message>
         <message>
-            <source>See a gossip cluster as its members see it.</source>
-            <translation>以成员的视角观察 Gossip 集群。</translation>
+            <source>Invalid --profile: expected a profile name</source>
+            <translation>--profile 无效：应为连接配置的名称</translation>
         </message>
         <message>
-            <source>%1 is not an option; see --help</source>
-            <translation>%1 不是选项；请看 --help</translation>
+            <source>Cannot combine --%1 with --%2</source>
+            <translation>--%1 不能与 --%2 同时使用</translation>
         </message>
         <message>
-            <source>Read from this member without joining; may be repeated.</source>
-            <translation>从该成员读取而不加入；可重复给出。</translation>
+            <source>Cannot combine --demo with --join</source>
+            <translation>--demo 不能与 --join 同时使用</translation>
         </message>
         <message>
-            <source>As --peek, and ping the members gently; may be repeated.</source>
-            <translation>同 --peek，并轻量 ping 各成员；可重复给出。</translation>
+            <source>--tcp-only requires --observe</source>
+            <translation>--tcp-only 需与 --observe 一起使用</translation>
         </message>
         <message>
-            <source>--peek, --tap, --join and --demo exclude each other</source>
-            <translation>--peek、--tap、--join 与 --demo 互斥</translation>
+            <source>Cannot combine --observe with --join or --demo</source>
+            <translation>--observe 不能与 --join 或 --demo 同时使用</translation>
         </message>
         <message>
-            <source>Connect with this saved profile; its keys are in the keyring.</source>
-            <translation>使用这个已保存的配置连接；其密钥在密钥环中。</translation>
+            <source>Monitor and diagnose memberlist (SWIM) gossip clusters.</source>
+            <translation>监控和诊断 memberlist（SWIM）Gossip 集群。</translation>
         </message>
         <message>
-            <source>--profile and --%1 exclude each other</source>
-            <translation>--profile 与 --%1 互斥</translation>
-        </message>
-        <message>
-            <source>--profile is given without a name</source>
-            <translation>--profile 没有给出名称</translation>
-        </message>
-        <message>
-            <source>there is no profile called %1</source>
-            <translation>没有名为 %1 的配置</translation>
-        </message>
-        <message>
-            <source>Open the lab: N simulated nodes, a script or a saved run (20).</source>
-            <translation>打开实验室：N 个模拟节点、脚本或已保存的运行（20）。</translation>
-        </message>
-        <message>
-            <source>The lab on real loopback sockets, which others can join.</source>
-            <translation>使用真实回环套接字的实验室，其他程序可以加入。</translation>
-        </message>
-        <message>
-            <source>--%1 and --%2 exclude each other</source>
-            <translation>--%1 与 --%2 不能同时使用</translation>
-        </message>
-        <message>
-            <source>Gossip key in base64 or hex, primary first; may be repeated. Others on this computer see it in the list of processes: --key-file and SWIMSCOPE_KEYS are private.</source>
-            <translation>base64 或十六进制的 Gossip 密钥，主密钥在前；可重复给出。本机的其他用户能在进程列表中看到它：--key-file 和 SWIMSCOPE_KEYS 则是私密的。</translation>
-        </message>
-        <message>
-            <source>File with gossip keys, primary first: one a line, a keyring of Serf&apos;s or Consul&apos;s, or a configuration.</source>
-            <translation>含有 Gossip 密钥的文件，主密钥在前：每行一个，或 Serf、Consul 的密钥环，或一份配置。</translation>
-        </message>
-        <message>
-            <source>Intervals and timeouts, as the cluster has them (lan).</source>
-            <translation>间隔与超时，应与集群一致（lan）。</translation>
-        </message>
-        <message>
-            <source>Colours of the window.</source>
-            <translation>窗口的颜色。</translation>
-        </message>
-        <message>
-            <source>Language of the window.</source>
-            <translation>窗口的语言。</translation>
-        </message>
-        <message>
-            <source>What the cluster speaks; alertmanager can only be read (auto).</source>
-            <translation>集群使用的方言；alertmanager 只能读取（auto）。</translation>
-        </message>
-        <message>
-            <source>Join also where these are of several clusters, and make one of them.</source>
-            <translation>即使这些成员属于多个集群也加入，并把它们合并为一个。</translation>
+            <source>Unexpected argument %1. Run swimscope --help to list the options.</source>
+            <translation>无法识别的参数 %1。运行 swimscope --help 查看选项。</translation>
         </message>
     </context>
     <context>
         <name>ConnectionDialog</name>
         <message>
-            <source>Start alone</source>
-            <translation>单独启动</translation>
-        </message>
-        <message>
-            <source>Join the cluster</source>
-            <translation>加入集群</translation>
-        </message>
-        <message>
-            <source>Cancel</source>
-            <translation>取消</translation>
-        </message>
-        <message>
-            <source>Watch the cluster</source>
-            <translation>观察集群</translation>
-        </message>
-        <message>
-            <source>Connect to a cluster</source>
-            <translation>连接集群</translation>
-        </message>
-        <message>
-            <source>Save</source>
-            <translation>保存</translation>
-        </message>
-        <message>
             <source>Cluster</source>
             <translation>集群</translation>
         </message>
         <message>
-            <source>Delete a profile</source>
-            <translation>删除配置</translation>
+            <source>Delete profile</source>
+            <translation>删除连接配置</translation>
         </message>
         <message>
-            <source>Delete the profile %1?</source>
-            <translation>删除配置 %1 吗？</translation>
+            <source>Delete profile “%1”?</source>
+            <translation>要删除连接配置“%1”吗？</translation>
         </message>
         <message>
-            <source>Its keys are taken out of the keyring too. The cluster itself notices nothing.</source>
-            <translation>其密钥也会从密钥环中移除。集群本身不会察觉。</translation>
+            <source>The profile&apos;s keys will also be removed from the system keyring. The cluster is not affected.</source>
+            <translation>该连接配置的密钥也将从系统密钥环中移除。集群不受影响。</translation>
         </message>
         <message>
             <source>Delete</source>
             <translation>删除</translation>
         </message>
         <message>
-            <source>Import a profile</source>
-            <translation>导入配置</translation>
+            <source>Import profile</source>
+            <translation>导入连接配置</translation>
         </message>
         <message>
-            <source>Export the profile without its keys</source>
-            <translation>导出配置（不含密钥）</translation>
+            <source>Profiles (*.json)</source>
+            <translation>连接配置 (*.json)</translation>
         </message>
         <message>
-            <source>Nothing has changed since it was saved</source>
-            <translation>保存之后没有更改</translation>
+            <source>All files (*)</source>
+            <translation>所有文件 (*)</translation>
+        </message>
+        <message>
+            <source>Export profile (without keys)</source>
+            <translation>导出连接配置（不含密钥）</translation>
+        </message>
+        <message>
+            <source>Observe cluster</source>
+            <translation>观察集群</translation>
+        </message>
+        <message>
+            <source>Start new cluster</source>
+            <translation>启动新集群</translation>
+        </message>
+        <message>
+            <source>Join cluster</source>
+            <translation>加入集群</translation>
+        </message>
+        <message>
+            <source>No unsaved changes</source>
+            <translation>没有未保存的更改</translation>
+        </message>
+        <message>
+            <source>Save</source>
+            <translation>保存</translation>
         </message>
         <message>
             <source>Save changes</source>
             <translation>保存更改</translation>
         </message>
         <message>
-            <source>Profiles (*.json)</source>
-            <translation>配置 (*.json)</translation>
+            <source>Connect to cluster</source>
+            <translation>连接集群</translation>
         </message>
         <message>
-            <source>All files (*)</source>
-            <translation>所有文件 (*)</translation>
+            <source>Cancel</source>
+            <translation>取消</translation>
         </message>
     </context>
     <context>
         <name>ConnectionFields</name>
         <message>
-            <source>One address only</source>
-            <translation>只能填一个地址</translation>
+            <source>Enter only one address</source>
+            <translation>只能输入一个地址</translation>
         </message>
         <message>
-            <source>%1: key=value is expected</source>
-            <translation>%1：应为 键=值</translation>
+            <source>Invalid tag “%1”: expected key=value</source>
+            <translation>标签“%1”无效：应为 key=value</translation>
         </message>
         <message>
-            <source>At most %1 bytes</source>
-            <translation>最多 %1 字节</translation>
+            <source>Maximum length is %1 bytes</source>
+            <translation>长度不能超过 %1 字节</translation>
         </message>
     </context>
     <context>
@@ -4942,15 +4916,15 @@
             <translation>错误：%1</translation>
         </message>
         <message>
-            <source>(a line with a key, not shown)</source>
-            <translation>（含有密钥的一行，不显示）</translation>
+            <source>(input hidden because it may contain a key)</source>
+            <translation>（输入可能包含密钥，已隐藏）</translation>
         </message>
     </context>
     <context>
         <name>ConsoleView</name>
         <message>
-            <source>Nothing completes this.</source>
-            <translation>没有可补全的内容。</translation>
+            <source>No completions</source>
+            <translation>没有补全项</translation>
         </message>
         <message>
             <source>Console</source>
@@ -4965,8 +4939,8 @@
             <translation>命令</translation>
         </message>
         <message>
-            <source>A command, such as members or help; Tab completes</source>
-            <translation>输入命令，例如 members 或 help；Tab 补全</translation>
+            <source>Enter a command, e.g. members or help. Press Tab to complete.</source>
+            <translation>输入命令，例如 members 或 help。按 Tab 键补全。</translation>
         </message>
         <message>
             <source>Completions</source>
@@ -5003,7 +4977,7 @@
             <translation>时间</translation>
         </message>
         <message>
-            <source>Kind</source>
+            <source>Type</source>
             <translation>类型</translation>
         </message>
         <message>
@@ -5011,7 +4985,7 @@
             <translation>节点</translation>
         </message>
         <message>
-            <source>Detail</source>
+            <source>Details</source>
             <translation>详情</translation>
         </message>
         <message>
@@ -5022,139 +4996,196 @@
     <context>
         <name>EventText</name>
         <message>
+            <source>%1 (%2 times, last at %3)</source>
+            <translation>%1（%2 次，最近一次在 %3）</translation>
+        </message>
+        <message>
+            <source>rejected</source>
+            <translation>拒绝</translation>
+        </message>
+        <message>
+            <source>multiple addresses</source>
+            <translation>多个地址</translation>
+        </message>
+        <message>
+            <source>Additional traffic rejected (too many distinct errors to list)</source>
+            <translation>另有流量被拒绝（错误种类过多，无法逐一列出）</translation>
+        </message>
+        <message>
+            <source>%1, %2</source>
+            <comment>event source: reporting node, origin of the information</comment>
+            <translation>%1，%2</translation>
+        </message>
+        <message>
+            <source>poll failed</source>
+            <translation>轮询失败</translation>
+        </message>
+        <message>
+            <source>gossip from %1</source>
+            <translation>来自 %1 的 gossip</translation>
+        </message>
+        <message>
             <source>join</source>
             <translation>加入</translation>
         </message>
         <message>
-            <source>%1 is alive at %2, incarnation %3</source>
-            <translation>%1 存活于 %2，incarnation %3</translation>
+            <source>Reported alive (incarnation %1)</source>
+            <translation>被报告为存活（incarnation %1）</translation>
         </message>
         <message>
             <source>suspect</source>
             <translation>可疑</translation>
         </message>
         <message>
-            <source>Suspected by %1; declared dead in %2 unless it refutes</source>
-            <translation>被 %1 怀疑；除非自行反驳，%2后判定失效</translation>
-        </message>
-        <message>
-            <source>confirm</source>
-            <translation>确认</translation>
-        </message>
-        <message>
-            <source>%1 suspects it too (confirmation %2); declared dead in %3</source>
-            <translation>%1 也怀疑它（第 %2 次确认）；%3后判定失效</translation>
-        </message>
-        <message>
-            <source>refute</source>
-            <translation>反驳</translation>
-        </message>
-        <message>
-            <source>Answered the suspicion with incarnation %1</source>
-            <translation>以 incarnation %1 反驳了怀疑</translation>
-        </message>
-        <message>
-            <source>dead</source>
-            <translation>失效</translation>
-        </message>
-        <message>
-            <source>Declared dead</source>
-            <translation>判定失效</translation>
-        </message>
-        <message>
-            <source>Declared dead by %1</source>
-            <translation>被 %1 判定失效</translation>
+            <source>Suspected by %1 (incarnation %2)</source>
+            <translation>被 %1 怀疑（incarnation %2）</translation>
         </message>
         <message>
             <source>leave</source>
             <translation>离开</translation>
         </message>
         <message>
-            <source>Left on its own</source>
-            <translation>主动离开</translation>
+            <source>Left gracefully</source>
+            <translation>已正常离开</translation>
+        </message>
+        <message>
+            <source>dead</source>
+            <translation>失效</translation>
+        </message>
+        <message>
+            <source>Declared dead by %1</source>
+            <translation>被 %1 判定失效</translation>
+        </message>
+        <message>
+            <source>message</source>
+            <translation>消息</translation>
+        </message>
+        <message>
+            <source>%1 is alive at %2 (incarnation %3)</source>
+            <translation>%1 存活，地址 %2（incarnation %3）</translation>
+        </message>
+        <message>
+            <source>Suspected by %1; will be declared dead in %2 unless refuted</source>
+            <translation>被 %1 怀疑；若不反驳，将在 %2后判定失效</translation>
+        </message>
+        <message>
+            <source>confirm</source>
+            <translation>确认</translation>
+        </message>
+        <message>
+            <source>Suspicion confirmed by %1 (confirmation %2); times out in %3</source>
+            <translation>%1 确认了怀疑（第 %2 次确认）；%3后超时</translation>
+        </message>
+        <message>
+            <source>refute</source>
+            <translation>反驳</translation>
+        </message>
+        <message>
+            <source>Refuted the suspicion with incarnation %1</source>
+            <translation>以 incarnation %1 反驳了怀疑</translation>
+        </message>
+        <message>
+            <source>Declared dead</source>
+            <translation>判定失效</translation>
         </message>
         <message>
             <source>update</source>
             <translation>更新</translation>
         </message>
         <message>
-            <source>Metadata is now: %1</source>
-            <translation>元数据现为：%1</translation>
+            <source>Metadata removed</source>
+            <translation>元数据已移除</translation>
+        </message>
+        <message>
+            <source>Metadata updated: %1</source>
+            <translation>元数据已更新：%1</translation>
         </message>
         <message>
             <source>conflict</source>
             <translation>冲突</translation>
         </message>
         <message>
-            <source>%1 claims this name, which belongs to %2</source>
-            <translation>%1 声称拥有属于 %2 的名称</translation>
+            <source>Name conflict: claimed by %1 but already in use at %2</source>
+            <translation>名称冲突：%1 声明了 %2 已在使用的名称</translation>
         </message>
         <message>
-            <source>forget</source>
-            <translation>遗忘</translation>
+            <source>reap</source>
+            <translation>清除</translation>
         </message>
         <message>
-            <source>Our member has forgotten it</source>
-            <translation>本机成员已将其遗忘</translation>
+            <source>Reaped from the local node&apos;s member list</source>
+            <translation>已从本地节点的成员表中清除</translation>
         </message>
         <message>
-            <source>accused</source>
-            <translation>被指控</translation>
+            <source>suspected</source>
+            <translation>被怀疑</translation>
         </message>
         <message>
-            <source>We were accused and answered with incarnation %1</source>
-            <translation>本机被指控，已以 incarnation %1 反驳</translation>
+            <source>Cannot refute an entry for the local node at the maximum incarnation; peers will ignore the local node&apos;s updates</source>
+            <translation>本地节点的一条记录已达到 incarnation 最大值，无法反驳；其他节点将忽略本地节点的更新</translation>
         </message>
         <message>
-            <source>%1 accused us; we answered with incarnation %2</source>
-            <translation>%1 指控本机；已以 incarnation %2 反驳</translation>
+            <source>Cannot refute: %1 suspected the local node at the maximum incarnation</source>
+            <translation>无法反驳：%1 以 incarnation 最大值怀疑本地节点</translation>
         </message>
         <message>
-            <source>Peers still hold our name for %1; they must forget it before we are in</source>
-            <translation>其他成员仍认为我们的名称属于 %1；待它们将其遗忘后才算加入</translation>
+            <source>The local node refuted an incorrect report of its state with incarnation %1</source>
+            <translation>本地节点以 incarnation %1 反驳了关于自身状态的错误报告</translation>
         </message>
         <message>
-            <source>No answer to our probe</source>
-            <translation>探测无应答</translation>
+            <source>The local node refuted a suspicion from %1 with incarnation %2</source>
+            <translation>本地节点以 incarnation %2 反驳了 %1 的怀疑</translation>
         </message>
         <message>
-            <source>No answer to our probe; %1 of %2 helpers reported back</source>
-            <translation>探测无应答；%2 个协助节点中有 %1 个回报</translation>
+            <source>Name conflict resolved</source>
+            <translation>名称冲突已解决</translation>
+        </message>
+        <message>
+            <source>Peers still list the local node&apos;s name at %1. The join cannot complete until that entry is reaped.</source>
+            <translation>其他节点仍将本地节点的名称登记在 %1。该记录被清除后才能完成加入。</translation>
+        </message>
+        <message>
+            <source>Probe failed: no ack received</source>
+            <translation>探测失败：未收到应答</translation>
+        </message>
+        <message>
+            <source>Probe failed: no ack received; %1 of %2 indirect probes returned a nack</source>
+            <translation>探测失败：未收到应答；%2 次间接探测中有 %1 次返回否定应答</translation>
         </message>
         <message>
             <source>probe</source>
             <translation>探测</translation>
         </message>
         <message>
-            <source>own probe</source>
-            <translation>本机探测</translation>
+            <source>local probe</source>
+            <translation>本地探测</translation>
         </message>
         <message>
-            <source>Answered over TCP only: UDP may be blocked between us</source>
-            <translation>仅 TCP 有应答：两者之间的 UDP 可能被阻断</translation>
+            <source>Responded to the TCP fallback ping only; UDP may be blocked</source>
+            <translation>仅响应了 TCP 后备 ping；UDP 可能被阻断</translation>
         </message>
         <message>
             <source>health</source>
             <translation>健康</translation>
         </message>
         <message>
-            <source>Our health score is 0, healthy</source>
-            <translation>本机健康分为 0，健康</translation>
+            <source>Local health score is 0 (healthy)</source>
+            <translation>本地健康分为 0（健康）</translation>
         </message>
         <message>
-            <source>Our health score is %1: probes wait longer</source>
-            <translation>本机健康分为 %1：探测等待时间延长</translation>
+            <source>Local health score is %1 (degraded); probing is slowed</source>
+            <translation>本地健康分为 %1（已降级）；探测已放缓</translation>
         </message>
         <message numerus="yes">
-            <source>Joined through %1, which knows %n node(s)</source>
+            <source>Join push/pull with %1 completed (%n node(s) received)</source>
             <translation>
-                <numerusform>经 %1 加入，它知道 %n 个节点</numerusform>
+                <numerusform>已与 %1 完成加入时的推拉同步（收到 %n 个节点）</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>Exchanged full state with %1, which knows %n node(s)</source>
+            <source>Push/pull with %1 completed (%n node(s) received)</source>
             <translation>
-                <numerusform>与 %1 交换了完整状态，它知道 %n 个节点</numerusform>
+                <numerusform>已与 %1 完成推拉同步（收到 %n 个节点）</numerusform>
             </translation>
         </message>
         <message>
@@ -5162,24 +5193,20 @@
             <translation>推拉同步</translation>
         </message>
         <message>
-            <source>rejected</source>
-            <translation>拒绝</translation>
-        </message>
-        <message>
             <source>command</source>
             <translation>命令</translation>
         </message>
         <message>
-            <source>own command</source>
-            <translation>本机命令</translation>
-        </message>
-        <message>
-            <source>message</source>
-            <translation>消息</translation>
+            <source>user</source>
+            <translation>用户</translation>
         </message>
         <message>
             <source>%1, %2: %3</source>
             <translation>%1，%2：%3</translation>
+        </message>
+        <message>
+            <source>%1: %2</source>
+            <translation>%1：%2</translation>
         </message>
         <message>
             <source>user event</source>
@@ -5187,11 +5214,11 @@
         </message>
         <message>
             <source>gossip</source>
-            <translation>Gossip 传播</translation>
+            <translation>gossip</translation>
         </message>
         <message>
-            <source>%1: %2</source>
-            <translation>%1：%2</translation>
+            <source>%1 (sent before this session)</source>
+            <translation>%1（发送于本次会话之前）</translation>
         </message>
         <message>
             <source>query</source>
@@ -5206,15 +5233,15 @@
             <translation>Serf</translation>
         </message>
         <message>
-            <source>Serf calls it %1</source>
-            <translation>Serf 称其为 %1</translation>
+            <source>Serf status: %1</source>
+            <translation>Serf 状态：%1</translation>
         </message>
         <message>
             <source>session</source>
             <translation>会话</translation>
         </message>
         <message>
-            <source>Started at %1</source>
+            <source>Started on %1</source>
             <translation>已在 %1 启动</translation>
         </message>
         <message>
@@ -5226,101 +5253,60 @@
             <translation>重新同步</translation>
         </message>
         <message>
-            <source>Reports were lost on the way to the screen; the table was read anew</source>
-            <translation>部分报告在送达屏幕前丢失；已重新读取整张成员表</translation>
-        </message>
-        <message>
-            <source>demo</source>
-            <translation>演示</translation>
-        </message>
-        <message>
-            <source>Stopped without a leave</source>
-            <translation>未告别即停止</translation>
-        </message>
-        <message>
-            <source>Ended</source>
-            <translation>已结束</translation>
-        </message>
-        <message>
-            <source>heard from %1</source>
-            <translation>听自 %1</translation>
-        </message>
-        <message>
-            <source>own member</source>
-            <translation>本机成员</translation>
-        </message>
-        <message>
-            <source>Has no metadata any more</source>
-            <translation>不再有元数据</translation>
-        </message>
-        <message>
-            <source>unanswered</source>
-            <translation>无应答</translation>
+            <source>Some events were dropped before they could be displayed; the member list was reloaded</source>
+            <translation>部分事件在显示前被丢弃；已重新加载成员表</translation>
         </message>
         <message>
             <source>diagnosis</source>
             <translation>诊断</translation>
         </message>
         <message>
-            <source>Said to be alive, incarnation %1</source>
-            <translation>据称存活，incarnation %1</translation>
-        </message>
-        <message>
-            <source>%1 suspects it at incarnation %2</source>
-            <translation>%1 怀疑它，incarnation %2</translation>
-        </message>
-        <message>
-            <source>%1 (%2 times, last at %3)</source>
-            <translation>%1（%2 次，最近一次在 %3）</translation>
-        </message>
-        <message>
-            <source>many addresses</source>
-            <translation>多个地址</translation>
-        </message>
-        <message>
-            <source>Refused for many reasons; there are too many to tell them apart</source>
-            <translation>因多种原因被拒绝；种类过多，无法逐一区分</translation>
-        </message>
-        <message>
-            <source>%1, %2</source>
-            <comment>who tells, and whence it knows</comment>
-            <translation>%1，%2</translation>
-        </message>
-        <message>
             <source>lab</source>
             <translation>实验室</translation>
         </message>
         <message>
-            <source>The lab stands at %1 s; what is told goes on from here</source>
-            <translation>实验停在 %1 秒；后续事件从这里继续</translation>
+            <source>Jumped to %1 s; the log continues from this point</source>
+            <translation>已跳转到 %1 秒；日志从此处继续</translation>
         </message>
         <message>
-            <source>Everybody tells from here on</source>
-            <translation>以下为所有节点的事件</translation>
+            <source>Now showing events from all nodes</source>
+            <translation>现在显示所有节点的事件</translation>
         </message>
         <message>
-            <source>%1 tells from here on</source>
-            <translation>以下为 %1 的事件</translation>
+            <source>Now showing events from %1</source>
+            <translation>现在显示 %1 的事件</translation>
         </message>
         <message>
-            <source>%1 (from before we came)</source>
-            <translation>%1（在我们接入之前）</translation>
+            <source>demo</source>
+            <translation>演示</translation>
         </message>
         <message>
-            <source>Our name is ours</source>
-            <translation>我们的名称归我们使用</translation>
+            <source>Stopped without a graceful leave</source>
+            <translation>已停止，未正常离开</translation>
         </message>
         <message>
-            <source>Somebody speaks for us at the highest incarnation there is: what we say of ourselves is not heard</source>
-            <translation>有节点以最高的 incarnation 冒充我们：我们关于自己的消息不会被采信</translation>
+            <source>Session ended</source>
+            <translation>会话已结束</translation>
         </message>
         <message>
-            <source>%1 accused us at the highest incarnation there is: no refutation is possible</source>
-            <translation>%1 以最高的 incarnation 指控我们：无法反驳</translation>
+            <source>local node</source>
+            <translation>本地节点</translation>
         </message>
     </context>
     <context>
         <name>EventsPage</name>
+        <message numerus="yes">
+            <source>%1 of %n event(s)</source>
+            <translation>
+                <numerusform>显示 %1 / %n 个事件</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%1 of the last %n event(s)</source>
+            <translation>
+                <numerusform>显示 %1 / 最近 %n 个事件</numerusform>
+            </translation>
+        </message>
         <message numerus="yes">
             <source>%n event(s)</source>
             <translation>
@@ -5328,17 +5314,17 @@
             </translation>
         </message>
         <message numerus="yes">
-            <source>%1 of %n event(s)</source>
+            <source>Last %n event(s)</source>
             <translation>
-                <numerusform>显示 %1 / %n 个事件</numerusform>
+                <numerusform>最近 %n 个事件</numerusform>
             </translation>
         </message>
         <message>
-            <source>Quiet so far. Events appear here as they arrive.</source>
-            <translation>暂无动静。事件到达后会显示在这里。</translation>
+            <source>No events yet.</source>
+            <translation>暂无事件。</translation>
         </message>
         <message>
-            <source>No event matches the filter.</source>
+            <source>No events match the filter.</source>
             <translation>没有符合过滤条件的事件。</translation>
         </message>
         <message numerus="yes">
@@ -5348,8 +5334,8 @@
             </translation>
         </message>
         <message>
-            <source>Go to the newest event</source>
-            <translation>转到最新事件</translation>
+            <source>Scroll to the latest event</source>
+            <translation>滚动到最新事件</translation>
         </message>
         <message>
             <source>Events</source>
@@ -5360,20 +5346,12 @@
             <translation>过滤事件</translation>
         </message>
         <message>
-            <source>Events, oldest first</source>
-            <translation>事件，由旧到新</translation>
-        </message>
-        <message>
-            <source>Why the table is empty</source>
-            <translation>表格为空的原因</translation>
-        </message>
-        <message>
             <source>All</source>
             <translation>全部</translation>
         </message>
         <message>
-            <source>Members</source>
-            <translation>成员</translation>
+            <source>Nodes</source>
+            <translation>节点</translation>
         </message>
         <message>
             <source>Findings</source>
@@ -5387,17 +5365,13 @@
             <source>Show: %1</source>
             <translation>显示：%1</translation>
         </message>
-        <message numerus="yes">
-            <source>%1 of the last %n event(s)</source>
-            <translation>
-                <numerusform>显示 %1 / 最近 %n 个事件</numerusform>
-            </translation>
+        <message>
+            <source>Events, oldest first</source>
+            <translation>事件（按时间从早到晚排序）</translation>
         </message>
-        <message numerus="yes">
-            <source>the last %n event(s)</source>
-            <translation>
-                <numerusform>最近 %n 个事件</numerusform>
-            </translation>
+        <message>
+            <source>Empty table message</source>
+            <translation>空表格提示</translation>
         </message>
     </context>
     <context>
@@ -5411,78 +5385,78 @@
             <translation>过滤</translation>
         </message>
         <message>
-            <source>Clear the filter</source>
-            <translation>清除过滤</translation>
-        </message>
-        <message>
-            <source>Blanks mean and, | means or, ! means not. Down completes or shows the last filters. Esc clears.</source>
-            <translation>空格表示“与”，| 表示“或”，! 表示“非”。向下键补全或显示最近的过滤条件，Esc 清除。</translation>
+            <source>Operators: space (AND), | (OR), ! (NOT). Press Down for completions or recent filters. Press Esc to clear.</source>
+            <translation>运算符：空格（与）、|（或）、!（非）。按向下键显示补全项或最近的过滤条件，按 Esc 键清除。</translation>
         </message>
         <message>
             <source>Completions</source>
             <translation>补全候选</translation>
         </message>
+        <message>
+            <source>Clear filter</source>
+            <translation>清除过滤</translation>
+        </message>
     </context>
     <context>
         <name>FilterText</name>
         <message>
-            <source>A value is missing after %1%2</source>
-            <translation>%1%2 之后缺少值</translation>
+            <source>Expected a value after “%1%2”</source>
+            <translation>“%1%2”后缺少值</translation>
         </message>
         <message>
-            <source>A quotation mark is not closed</source>
-            <translation>引号没有闭合</translation>
+            <source>Missing closing quotation mark</source>
+            <translation>缺少右引号</translation>
         </message>
         <message>
-            <source>A closing bracket has no opening one</source>
-            <translation>右括号没有对应的左括号</translation>
+            <source>Unmatched closing parenthesis</source>
+            <translation>右括号不匹配</translation>
         </message>
         <message>
-            <source>Too many brackets or signs inside each other</source>
-            <translation>括号或符号嵌套过多</translation>
+            <source>The filter expression is nested too deeply</source>
+            <translation>过滤表达式嵌套过深</translation>
         </message>
         <message>
-            <source>A term is missing before or after a sign</source>
-            <translation>符号前后缺少条件</translation>
+            <source>Expected a condition before or after the operator</source>
+            <translation>运算符前或后缺少条件</translation>
         </message>
         <message>
-            <source>A bracket is not closed</source>
-            <translation>括号没有闭合</translation>
+            <source>Missing closing parenthesis</source>
+            <translation>缺少右括号</translation>
         </message>
         <message>
-            <source>“%1” is no field; there are %2</source>
-            <translation>“%1”不是字段；可用的有 %2</translation>
+            <source>Unknown field “%1”. Valid fields: %2</source>
+            <translation>未知字段“%1”。有效字段：%2</translation>
         </message>
         <message>
-            <source>%1 cannot be compared with %2</source>
-            <translation>%1 不能用 %2 比较</translation>
+            <source>Unknown state “%1”. Valid states: %2</source>
+            <translation>未知状态“%1”。有效状态：%2</translation>
         </message>
         <message>
-            <source>The state is one of %1</source>
-            <translation>状态是以下之一：%1</translation>
+            <source>Invalid value for “%1”: expected a duration (example: %2)</source>
+            <translation>“%1”的值无效：应为时长（示例：%2）</translation>
         </message>
         <message>
-            <source>No node holds “%1”; as a field it goes on to %2</source>
-            <translation>没有节点含有“%1”；作为字段可续写为 %2</translation>
+            <source>Invalid value for “%1”: expected a number (example: %2)</source>
+            <translation>“%1”的值无效：应为数字（示例：%2）</translation>
         </message>
         <message>
-            <source>%1 needs a time, such as %2</source>
-            <translation>%1 需要一个时间，例如 %2</translation>
+            <source>Field “%1” does not support the “%2” operator</source>
+            <translation>字段“%1”不支持“%2”运算符</translation>
         </message>
         <message>
-            <source>%1 needs a number, such as %2</source>
-            <translation>%1 需要一个数字，例如 %2</translation>
+            <source>Valid states: %1</source>
+            <translation>有效状态：%1</translation>
         </message>
         <message>
-            <source>“%1” is no state; there are %2</source>
-            <translation>“%1”不是状态；可用的有 %2</translation>
+            <source>No nodes match “%1”. Matching filter fields: %2</source>
+            <translation>没有与“%1”匹配的节点。匹配的过滤字段：%2</translation>
         </message>
     </context>
     <context>
         <name>GlyphLabel</name>
         <message>
-            <source>Mark</source>
-            <translation>标记</translation>
+            <source>Status icon</source>
+            <translation>状态图标</translation>
         </message>
     </context>
     <context>
@@ -5496,6 +5470,30 @@
             <translation>键盘快捷键</translation>
         </message>
         <message>
+            <source>Run or pause the lab</source>
+            <translation>运行或暂停实验室</translation>
+        </message>
+        <message>
+            <source>Undo the last lab action</source>
+            <translation>撤销上一个实验室操作</translation>
+        </message>
+        <message>
+            <source>Redo the last lab action</source>
+            <translation>重做上一个实验室操作</translation>
+        </message>
+        <message>
+            <source>Selected nodes: kill, pause/resume, restart, leave</source>
+            <translation>所选节点：终止、暂停/继续、重启、离开</translation>
+        </message>
+        <message>
+            <source>Cut links between selection and viewpoint, restore all links</source>
+            <translation>切断所选节点与视角节点之间的链路、恢复所有链路</translation>
+        </message>
+        <message>
+            <source>Zoom in, zoom out, fit the map to the window</source>
+            <translation>放大、缩小、使节点图适应窗口</translation>
+        </message>
+        <message>
             <source>Send the message</source>
             <translation>发送消息</translation>
         </message>
@@ -5504,70 +5502,46 @@
             <translation>复制所选行</translation>
         </message>
         <message>
-            <source>Clear the filter, then return to the table</source>
-            <translation>清除过滤，再返回表格</translation>
+            <source>Open the context menu for the selected row</source>
+            <translation>打开所选行的上下文菜单</translation>
         </message>
         <message>
-            <source>Complete a command in the console</source>
-            <translation>在控制台中补全命令</translation>
+            <source>Clear the filter, or return to the table if it is empty</source>
+            <translation>清除过滤条件；若已为空则返回表格</translation>
+        </message>
+        <message>
+            <source>Autocomplete a console command</source>
+            <translation>自动补全控制台命令</translation>
         </message>
         <message>
             <source>About Swimscope</source>
             <translation>关于 Swimscope</translation>
         </message>
         <message>
-            <source>Joins gossip clusters that speak memberlist&apos;s protocol and shows them live: Serf, Consul, Nomad, Alertmanager and programs of your own.</source>
-            <translation>加入使用 memberlist 协议的 Gossip 集群并实时展示：Serf、Consul、Nomad、Alertmanager 以及您自己的程序。</translation>
+            <source>A real-time monitor for gossip clusters based on HashiCorp memberlist, including Serf, Consul, Nomad, Alertmanager and custom applications.</source>
+            <translation>实时监控基于 HashiCorp memberlist 的 gossip 集群，包括 Serf、Consul、Nomad、Alertmanager 和自定义应用。</translation>
         </message>
         <message>
-            <source>Speaks protocol 2 of 1 to 5. Qt %1. Licence: Apache-2.0.</source>
-            <translation>支持协议 1 到 5，使用 2。Qt %1。许可证：Apache-2.0。</translation>
-        </message>
-        <message>
-            <source>Run the lab or stop it</source>
-            <translation>运行或暂停实验</translation>
-        </message>
-        <message>
-            <source>Undo what was done in the lab</source>
-            <translation>撤销实验室中的操作</translation>
-        </message>
-        <message>
-            <source>Do it again</source>
-            <translation>重做</translation>
-        </message>
-        <message>
-            <source>Kill, pause or resume, restart, make leave the selected nodes</source>
-            <translation>终止、暂停或继续、重启所选节点，或使其离开</translation>
-        </message>
-        <message>
-            <source>Cut the selected nodes off from the viewpoint, heal all</source>
-            <translation>切断所选节点与视角节点的连接；全部恢复</translation>
-        </message>
-        <message>
-            <source>Zoom the map, show all of it</source>
-            <translation>缩放节点图；显示全图</translation>
-        </message>
-        <message>
-            <source>Open the menu of a row</source>
-            <translation>打开所选行的菜单</translation>
+            <source>Protocol version 2 (supports 1 to 5). Qt %1. License: Apache-2.0.</source>
+            <translation>协议版本 2（支持 1 至 5）。Qt %1。许可证：Apache-2.0。</translation>
         </message>
     </context>
     <context>
         <name>KeyStore</name>
         <message>
-            <source>No system keyring - key kept until you quit</source>
-            <translation>没有系统密钥环：密钥仅保留到退出为止</translation>
+            <source>No system keyring is available. The key is kept in memory until you quit.</source>
+            <translation>系统密钥环不可用。密钥仅在退出前保留在内存中。</translation>
         </message>
         <message>
-            <source>The system keyring refused - key kept until you quit</source>
-            <translation>系统密钥环已拒绝：密钥仅保留到退出为止</translation>
+            <source>Keyring access was denied. The key is kept in memory until you quit.</source>
+            <translation>访问系统密钥环被拒绝。密钥仅在退出前保留在内存中。</translation>
         </message>
     </context>
     <context>
         <name>MainWindow</name>
         <message>
-            <source>No cluster has been connected to yet</source>
-            <translation>尚未连接过任何集群</translation>
+            <source>No recent connections</source>
+            <translation>没有最近的连接</translation>
         </message>
     </context>
     <context>
@@ -5596,48 +5570,104 @@
     <context>
         <name>MessageComposer</name>
         <message>
-            <source>There is no other node to write to yet.</source>
-            <translation>还没有其他节点可以接收消息。</translation>
+            <source>To</source>
+            <translation>接收方</translation>
         </message>
         <message>
-            <source>This is not hexadecimal: pairs of the digits 0-9 and a-f are expected.</source>
-            <translation>这不是十六进制：应为成对的 0-9 和 a-f。</translation>
+            <source>Payload</source>
+            <translation>载荷</translation>
+        </message>
+        <message>
+            <source>Ctrl+Enter</source>
+            <translation>Ctrl+Enter</translation>
+        </message>
+        <message>
+            <source>There are no other nodes to send to.</source>
+            <translation>没有可接收消息的其他节点。</translation>
+        </message>
+        <message>
+            <source>Enter a name for the user event.</source>
+            <translation>请输入用户事件的名称。</translation>
+        </message>
+        <message>
+            <source>Invalid hex payload: expected pairs of digits (0-9, a-f).</source>
+            <translation>十六进制载荷无效：应为成对的数字（0-9、a-f）。</translation>
         </message>
         <message>
             <source>The message is empty.</source>
             <translation>消息为空。</translation>
         </message>
         <message>
-            <source>Receivers close a stream this long; send less.</source>
-            <translation>接收方会关闭这么长的流；请缩短消息。</translation>
+            <source>The message is too large to broadcast. Shorten it or send it to individual nodes.</source>
+            <translation>消息过大，无法广播。请缩短消息，或发送到单个节点。</translation>
         </message>
         <message>
-            <source>A packet this long is cut off on the way; send it reliably or send less.</source>
-            <translation>这么长的数据包会在途中被截断；请改用可靠发送或缩短消息。</translation>
+            <source>The user event exceeds Serf&apos;s size limit. Shorten the name or payload.</source>
+            <translation>用户事件超出 Serf 的大小限制。请缩短名称或载荷。</translation>
         </message>
         <message>
-            <source>%1 of %2 B, one packet</source>
-            <translation>%1 / %2 字节，一个数据包</translation>
+            <source>The message is too large for a UDP packet. Shorten it or use reliable delivery.</source>
+            <translation>消息过大，无法放入一个 UDP 数据包。请缩短消息，或改用可靠发送。</translation>
         </message>
         <message>
-            <source>%1 B, also fits best effort (%2 B)</source>
-            <translation>%1 字节，也可尽力发送（%2 字节）</translation>
+            <source>The message exceeds the TCP message size limit. Shorten it.</source>
+            <translation>消息超出 TCP 消息的大小限制。请缩短消息。</translation>
         </message>
         <message>
-            <source>%1 B, too long for best effort (%2 B)</source>
-            <translation>%1 字节，超出尽力发送的上限（%2 字节）</translation>
+            <source>%1 of %2 B (including name and header)</source>
+            <translation>%1/%2 字节（含名称和消息头）</translation>
         </message>
         <message>
-            <source>over TCP; arrives or says why not</source>
-            <translation>经 TCP；送达或说明原因</translation>
+            <source>%1 B</source>
+            <translation>%1 字节</translation>
         </message>
         <message>
-            <source>one UDP packet; no receipt exists</source>
-            <translation>一个 UDP 数据包；没有回执</translation>
+            <source>%1 of %2 B (one packet)</source>
+            <translation>%1/%2 字节（单个数据包）</translation>
         </message>
         <message>
-            <source>everyone</source>
-            <translation>所有节点</translation>
+            <source>%1 B (UDP limit: %2 B)</source>
+            <translation>%1 字节（UDP 上限：%2 字节）</translation>
+        </message>
+        <message>
+            <source>%1 B (exceeds the UDP limit of %2 B)</source>
+            <translation>%1 字节（超出 UDP 上限 %2 字节）</translation>
+        </message>
+        <message>
+            <source>Event</source>
+            <translation>事件</translation>
+        </message>
+        <message>
+            <source>Delivery</source>
+            <translation>发送方式</translation>
+        </message>
+        <message>
+            <source>Not accepted by the recipient</source>
+            <translation>接收方不接受</translation>
+        </message>
+        <message>
+            <source>Sent over TCP. Failures are reported.</source>
+            <translation>通过 TCP 发送，失败时会报告。</translation>
+        </message>
+        <message>
+            <source>Sent over UDP. Delivery is not confirmed.</source>
+            <translation>通过 UDP 发送，不确认是否送达。</translation>
+        </message>
+        <message>
+            <source>Relayed only by Swimscope nodes. May not reach all nodes.</source>
+            <translation>仅由 Swimscope 节点转发，可能无法到达所有节点。</translation>
+        </message>
+        <message>
+            <source>Sent by gossip. Other nodes do not relay it.</source>
+            <translation>通过 Gossip 发送，其他节点不会转发。</translation>
+        </message>
+        <message>
+            <source>Send user event…</source>
+            <translation>发送用户事件…</translation>
+        </message>
+        <message>
+            <source>Send to all nodes</source>
+            <translation>发送到所有节点</translation>
         </message>
         <message>
             <source>Send</source>
@@ -5652,24 +5682,16 @@
             <translation>新消息</translation>
         </message>
         <message>
-            <source>To</source>
-            <translation>收件方</translation>
-        </message>
-        <message>
             <source>One node</source>
             <translation>单个节点</translation>
         </message>
         <message>
-            <source>Everyone</source>
+            <source>All nodes</source>
             <translation>所有节点</translation>
         </message>
         <message>
-            <source>Node to write to</source>
-            <translation>收件节点</translation>
-        </message>
-        <message>
-            <source>How</source>
-            <translation>方式</translation>
+            <source>Recipient node</source>
+            <translation>接收节点</translation>
         </message>
         <message>
             <source>Reliable</source>
@@ -5677,11 +5699,7 @@
         </message>
         <message>
             <source>Best effort</source>
-            <translation>尽力</translation>
-        </message>
-        <message>
-            <source>Payload</source>
-            <translation>载荷</translation>
+            <translation>尽力而为</translation>
         </message>
         <message>
             <source>Text</source>
@@ -5692,64 +5710,20 @@
             <translation>十六进制</translation>
         </message>
         <message>
-            <source>Payload of the message</source>
-            <translation>消息载荷</translation>
-        </message>
-        <message>
-            <source>What to send</source>
-            <translation>要发送的内容</translation>
-        </message>
-        <message>
-            <source>Ctrl+Enter</source>
-            <translation>Ctrl+Enter</translation>
-        </message>
-        <message>
-            <source>Gossip carries no message this long; send less, or to single nodes.</source>
-            <translation>Gossip 传播不了这么长的消息；请缩短内容，或发给单个节点。</translation>
-        </message>
-        <message>
-            <source>A user event needs a name.</source>
-            <translation>用户事件需要名称。</translation>
-        </message>
-        <message>
-            <source>%1 of %2 B with name and header</source>
-            <translation>%1 / %2 字节，含名称和消息头</translation>
-        </message>
-        <message>
-            <source>gossip takes it to some; only Swimscope’s nodes pass it on</source>
-            <translation>Gossip 只发给部分成员；只有 Swimscope 的节点会继续转发</translation>
-        </message>
-        <message>
-            <source>Event</source>
-            <translation>事件</translation>
-        </message>
-        <message>
-            <source>Serf refuses a user event this long; shorten its name or its payload.</source>
-            <translation>Serf 拒绝这么长的用户事件；请缩短名称或载荷。</translation>
-        </message>
-        <message>
-            <source>Send a user event…</source>
-            <translation>发送用户事件…</translation>
-        </message>
-        <message>
-            <source>%1 B</source>
-            <translation>%1 字节</translation>
-        </message>
-        <message>
-            <source>not accepted by the recipient</source>
-            <translation>接收方不接受</translation>
-        </message>
-        <message>
-            <source>gossip; memberlist does not forward it</source>
-            <translation>通过 gossip 发送；memberlist 不会转发</translation>
-        </message>
-        <message>
             <source>Envelope</source>
             <translation>信封</translation>
         </message>
         <message>
-            <source>Add the sender, the time and an ID, which only Swimscope nodes decode. Without the envelope the payload is sent byte for byte.</source>
-            <translation>附加发送者、时间和 ID，只有 Swimscope 节点能解码。不使用信封时，载荷按原样逐字节发送。</translation>
+            <source>Add the sender, a timestamp and an ID. Only Swimscope nodes can decode the envelope. Without it, the payload is sent unchanged.</source>
+            <translation>附加发送方、时间戳和 ID。只有 Swimscope 节点能解码信封。不使用信封时，载荷按原样发送。</translation>
+        </message>
+        <message>
+            <source>Message payload</source>
+            <translation>消息载荷</translation>
+        </message>
+        <message>
+            <source>Enter a message</source>
+            <translation>输入消息</translation>
         </message>
     </context>
     <context>
@@ -5767,7 +5741,7 @@
             <translation>对端</translation>
         </message>
         <message>
-            <source>How</source>
+            <source>Delivery</source>
             <translation>方式</translation>
         </message>
         <message>
@@ -5783,8 +5757,32 @@
             <translation>预览</translation>
         </message>
         <message>
-            <source>under way</source>
-            <translation>进行中</translation>
+            <source>Envelope</source>
+            <translation>信封</translation>
+        </message>
+        <message>
+            <source>sending</source>
+            <translation>发送中</translation>
+        </message>
+        <message>
+            <source>%1 → %2</source>
+            <translation>%1 → %2</translation>
+        </message>
+        <message>
+            <source>all nodes</source>
+            <translation>所有节点</translation>
+        </message>
+        <message>
+            <source>sent before this session</source>
+            <translation>发送于本次会话之前</translation>
+        </message>
+        <message>
+            <source>Consul event %1</source>
+            <translation>Consul 事件 %1</translation>
+        </message>
+        <message>
+            <source>unknown (session ended)</source>
+            <translation>未知（会话已结束）</translation>
         </message>
         <message>
             <source>out</source>
@@ -5795,24 +5793,20 @@
             <translation>收到</translation>
         </message>
         <message>
-            <source>everyone</source>
-            <translation>所有节点</translation>
-        </message>
-        <message>
             <source>%1: %2</source>
             <translation>%1：%2</translation>
         </message>
         <message>
-            <source>packet</source>
-            <translation>数据包</translation>
+            <source>UDP</source>
+            <translation>UDP</translation>
         </message>
         <message>
-            <source>stream</source>
-            <translation>流</translation>
+            <source>TCP</source>
+            <translation>TCP</translation>
         </message>
         <message>
             <source>gossip</source>
-            <translation>Gossip 传播</translation>
+            <translation>gossip</translation>
         </message>
         <message>
             <source>event</source>
@@ -5823,38 +5817,26 @@
             <translation>未发送</translation>
         </message>
         <message>
-            <source>sent, no receipt exists</source>
-            <translation>已发送，没有回执</translation>
-        </message>
-        <message>
-            <source>unknown: the session ended before it was said</source>
-            <translation>未知：会话在得知结果之前已结束</translation>
-        </message>
-        <message>
-            <source>%1 → %2</source>
-            <translation>%1 → %2</translation>
-        </message>
-        <message>
-            <source>from before we came</source>
-            <translation>在我们接入之前</translation>
-        </message>
-        <message>
-            <source>Envelope</source>
-            <translation>信封</translation>
-        </message>
-        <message>
-            <source>Consul event %1</source>
-            <translation>Consul 事件 %1</translation>
+            <source>sent (unacknowledged)</source>
+            <translation>已发送（无确认）</translation>
         </message>
     </context>
     <context>
         <name>MessagesPage</name>
         <message>
-            <source>Nothing sent or received yet.</source>
-            <translation>尚未收发任何消息。</translation>
+            <source>This message was truncated and cannot be resent</source>
+            <translation>此消息已被截断，无法重新发送</translation>
         </message>
         <message>
-            <source>No message matches the filter.</source>
+            <source>Copy the selected message into the editor</source>
+            <translation>将所选消息复制到编辑器</translation>
+        </message>
+        <message>
+            <source>No messages yet.</source>
+            <translation>暂无消息。</translation>
+        </message>
+        <message>
+            <source>No messages match the filter.</source>
             <translation>没有符合过滤条件的消息。</translation>
         </message>
         <message>
@@ -5870,49 +5852,69 @@
             <translation>过滤</translation>
         </message>
         <message>
-            <source>Filter the history</source>
-            <translation>过滤历史</translation>
+            <source>Filter message history</source>
+            <translation>过滤消息历史</translation>
+        </message>
+        <message>
+            <source>Older messages were discarded</source>
+            <translation>较早的消息已丢弃</translation>
         </message>
         <message>
             <source>Edit as new</source>
             <translation>编辑为新消息</translation>
         </message>
         <message>
-            <source>Edit the selected message as a new one</source>
+            <source>Edit the selected message as a new message</source>
             <translation>将所选消息编辑为新消息</translation>
         </message>
         <message>
-            <source>Copies the selected message into the fields above</source>
-            <translation>将所选消息复制到上方各栏</translation>
-        </message>
-        <message>
-            <source>Messages in and out, oldest first</source>
-            <translation>收发的消息，由旧到新</translation>
-        </message>
-        <message>
-            <source>Only the beginning of this message was kept</source>
-            <translation>此消息只保留了开头部分</translation>
-        </message>
-        <message>
-            <source>Older messages are no longer kept</source>
-            <translation>更早的消息已不再保留</translation>
+            <source>Sent and received messages, oldest first</source>
+            <translation>已发送和已接收的消息（按时间从早到晚排序）</translation>
         </message>
     </context>
     <context>
         <name>NodeDetailsView</name>
         <message>
+            <source>State</source>
+            <translation>状态</translation>
+        </message>
+        <message>
+            <source>address unknown</source>
+            <translation>地址未知</translation>
+        </message>
+        <message>
             <source>incarnation %1</source>
             <translation>Incarnation %1</translation>
         </message>
         <message>
-            <source>this is us</source>
-            <translation>本机</translation>
+            <source>local node</source>
+            <translation>本地节点</translation>
+        </message>
+        <message>
+            <source>%1 of %2 nodes agree</source>
+            <translation>%1/%2 个节点一致</translation>
+        </message>
+        <message>
+            <source>no longer listed by any node</source>
+            <translation>已不在任何节点的成员表中</translation>
+        </message>
+        <message>
+            <source>as of %1 (connection lost)</source>
+            <translation>截至 %1（连接已中断）</translation>
         </message>
         <message numerus="yes">
             <source>%n suspicion(s)</source>
             <translation>
                 <numerusform>%n 次怀疑</numerusform>
             </translation>
+        </message>
+        <message>
+            <source>Not available for the local node</source>
+            <translation>不适用于本地节点</translation>
+        </message>
+        <message>
+            <source>Join the cluster to ping or send messages</source>
+            <translation>加入集群后才能 ping 或发送消息</translation>
         </message>
         <message>
             <source>Kill</source>
@@ -5935,12 +5937,8 @@
             <translation>节点详情</translation>
         </message>
         <message>
-            <source>Select a node to see its round trips, history and metadata.</source>
-            <translation>选择一个节点以查看其往返时延、历史和元数据。</translation>
-        </message>
-        <message>
-            <source>State</source>
-            <translation>状态</translation>
+            <source>Select a node to see its RTT, state history and metadata.</source>
+            <translation>选择节点以查看其 RTT、状态历史和元数据。</translation>
         </message>
         <message>
             <source>Ping now</source>
@@ -5958,30 +5956,6 @@
             <source>Send a message to this node</source>
             <translation>向此节点发送消息</translation>
         </message>
-        <message>
-            <source>This session only reads: it sends nothing by hand</source>
-            <translation>此会话只读：不能手动发送</translation>
-        </message>
-        <message>
-            <source>%1 of %2 observers agree</source>
-            <translation>%2 个观察者中有 %1 个一致</translation>
-        </message>
-        <message>
-            <source>as of %1, nobody has answered since</source>
-            <translation>截至 %1，此后没有成员应答</translation>
-        </message>
-        <message>
-            <source>address not known</source>
-            <translation>地址未知</translation>
-        </message>
-        <message>
-            <source>This is our own node</source>
-            <translation>这是我们自己的节点</translation>
-        </message>
-        <message>
-            <source>no observer lists it any more</source>
-            <translation>已没有观察者列出它</translation>
-        </message>
     </context>
     <context>
         <name>NodeRow</name>
@@ -5990,64 +5964,64 @@
             <translation>正在离开</translation>
         </message>
         <message>
+            <source>reported directly</source>
+            <translation>直接报告</translation>
+        </message>
+        <message>
+            <source>via gossip</source>
+            <translation>经 gossip</translation>
+        </message>
+        <message>
+            <source>from its member list</source>
+            <translation>来自其成员表</translation>
+        </message>
+        <message>
+            <source>learned from a peer</source>
+            <translation>来自其他节点</translation>
+        </message>
+        <message>
+            <source>Declared dead by %1 (%2)</source>
+            <translation>被 %1 判定失效（%2）</translation>
+        </message>
+        <message>
+            <source>Suspected by %1 (%2)</source>
+            <translation>被 %1 怀疑（%2）</translation>
+        </message>
+        <message>
             <source>%1, %2 for %3</source>
-            <translation>%1，%2，已 %3</translation>
+            <translation>%1，%2，已持续 %3</translation>
         </message>
         <message>
-            <source>, this is us</source>
-            <translation>，本机</translation>
+            <source>, local node</source>
+            <translation>，本地节点</translation>
         </message>
         <message>
-            <source>, accused by %1</source>
-            <translation>，指控者 %1</translation>
+            <source>, suspected by %1</source>
+            <translation>，被 %1 怀疑</translation>
         </message>
         <message>
-            <source>, forgotten by our member</source>
-            <translation>，已被本机成员遗忘</translation>
+            <source>, %1 of %2 nodes agree</source>
+            <translation>，%2 个节点中有 %1 个一致</translation>
         </message>
         <message>
-            <source>, stopped by you</source>
-            <translation>，已被您停止</translation>
+            <source>, reported by peers only</source>
+            <translation>，仅由其他节点报告</translation>
         </message>
         <message>
-            <source>, %1 of %2 observers agree</source>
-            <translation>，%2 个观察者中有 %1 个一致</translation>
+            <source>, reaped from all member lists (%1)</source>
+            <translation>，已从所有成员表中清除（%1）</translation>
         </message>
         <message>
-            <source>first hand</source>
-            <translation>第一手</translation>
-        </message>
-        <message>
-            <source>by gossip</source>
-            <translation>经 Gossip</translation>
-        </message>
-        <message>
-            <source>by its table</source>
-            <translation>据其成员表</translation>
-        </message>
-        <message>
-            <source>passed on</source>
-            <translation>转述</translation>
-        </message>
-        <message>
-            <source>%1 declared it dead (%2)</source>
-            <translation>%1 判定其失效（%2）</translation>
-        </message>
-        <message>
-            <source>%1 suspects it (%2)</source>
-            <translation>%1 怀疑它（%2）</translation>
-        </message>
-        <message>
-            <source>, not asked or no answer</source>
-            <translation>，未被询问或没有应答</translation>
-        </message>
-        <message>
-            <source>, forgotten by the cluster since %1</source>
-            <translation>，自 %1 起已被集群遗忘</translation>
+            <source>, reaped by the local node</source>
+            <translation>，已被本地节点清除</translation>
         </message>
         <message>
             <source>, acknowledged</source>
             <translation>，已确认</translation>
+        </message>
+        <message>
+            <source>, stopped manually</source>
+            <translation>，已手动停止</translation>
         </message>
     </context>
     <context>
@@ -6057,16 +6031,16 @@
             <translation>列</translation>
         </message>
         <message>
-            <source>Nodes of the cluster</source>
-            <translation>集群的节点</translation>
+            <source>At least one column must be visible</source>
+            <translation>至少需要显示一列</translation>
         </message>
         <message>
-            <source>One row a node, the ones in trouble first</source>
-            <translation>每行一个节点，有问题的在前</translation>
+            <source>Cluster nodes</source>
+            <translation>集群节点</translation>
         </message>
         <message>
-            <source>One column always stays</source>
-            <translation>至少保留一列</translation>
+            <source>One row per node, unhealthy nodes first</source>
+            <translation>每行一个节点，异常节点排在前面</translation>
         </message>
     </context>
     <context>
@@ -6084,16 +6058,20 @@
             </translation>
         </message>
         <message>
-            <source>not alive %1</source>
-            <translation>非存活 %1</translation>
+            <source>Not alive (%1)</source>
+            <translation>非存活（%1）</translation>
         </message>
         <message>
-            <source>suspect %1</source>
-            <translation>可疑 %1</translation>
+            <source>Suspect (%1)</source>
+            <translation>可疑（%1）</translation>
         </message>
         <message>
-            <source>No nodes yet. They appear as soon as a member answers.</source>
-            <translation>还没有节点。成员应答后会立即出现。</translation>
+            <source>%1 is not running, so it has no member list.</source>
+            <translation>%1 未运行，因此没有成员表。</translation>
+        </message>
+        <message>
+            <source>No nodes yet. Waiting for a response from the cluster.</source>
+            <translation>暂无节点。正在等待集群响应。</translation>
         </message>
         <message numerus="yes">
             <source>0 of %n node(s) match the filter.</source>
@@ -6106,15 +6084,27 @@
             <translation>节点</translation>
         </message>
         <message>
-            <source>Filter, such as state:suspect rtt&gt;50</source>
+            <source>Filter, e.g. state:suspect rtt&gt;50</source>
             <translation>过滤，例如 state:suspect rtt&gt;50</translation>
+        </message>
+        <message>
+            <source>Examples: state:disputed  name~web  tag.role:db  rtt&gt;50  loss&gt;=1  inc&gt;3  flaps&gt;2
+agree:partial or agree&lt;100 matches nodes whose reported states differ (agreement in percent)
+suspectedby:web-1 matches nodes suspected or declared dead by web-1
+lastseen&gt;10s matches nodes last seen more than 10 s ago (units: ms, s, m, h, d)
+Operators: space (AND), | (OR), ! (NOT), parentheses for grouping</source>
+            <translation>示例：state:disputed  name~web  tag.role:db  rtt&gt;50  loss&gt;=1  inc&gt;3  flaps&gt;2
+agree:partial 或 agree&lt;100 匹配各方报告的状态不一致的节点（一致度，百分比）
+suspectedby:web-1 匹配被 web-1 怀疑或判定失效的节点
+lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、m、h、d）
+运算符：空格（与）、|（或）、!（非），括号用于分组</translation>
         </message>
         <message>
             <source>Show only nodes that are not alive</source>
             <translation>只显示非存活的节点</translation>
         </message>
         <message>
-            <source>Show only suspects</source>
+            <source>Show only suspect nodes</source>
             <translation>只显示可疑节点</translation>
         </message>
         <message>
@@ -6126,28 +6116,16 @@
             <translation>清除过滤</translation>
         </message>
         <message>
-            <source>Why the table is empty</source>
-            <translation>表格为空的原因</translation>
-        </message>
-        <message>
-            <source>%1 does not run; it knows nobody.</source>
-            <translation>%1 没有运行；它不认识任何节点。</translation>
-        </message>
-        <message>
-            <source>state:disputed  name~web  tag.role:db  rtt&gt;50  loss&gt;=1  inc&gt;3  flaps&gt;2
-agree:split or agree&lt;100: not all observers agree (percent)
-accuser:web-1: who suspects it or declared it dead
-heard&gt;10s: nothing proved for that long that it lives (ms, s, m, h, d)
-blank is and, | is or, ! is not, brackets group</source>
-            <translation>state:disputed  name~web  tag.role:db  rtt&gt;50  loss&gt;=1  inc&gt;3  flaps&gt;2
-agree:split 或 agree&lt;100：并非所有观察者一致（百分比）
-accuser:web-1：谁怀疑它或判定其失效
-heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d）
-空格为“与”，| 为“或”，! 为“非”，括号用于分组</translation>
+            <source>Empty table message</source>
+            <translation>空表格提示</translation>
         </message>
     </context>
     <context>
         <name>NoticeBanner</name>
+        <message>
+            <source>Notice</source>
+            <translation>通知</translation>
+        </message>
         <message>
             <source>Dismiss</source>
             <translation>关闭</translation>
@@ -6156,89 +6134,97 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <source>Dismiss this notice</source>
             <translation>关闭此通知</translation>
         </message>
-        <message>
-            <source>Notice</source>
-            <translation>通知</translation>
-        </message>
     </context>
     <context>
         <name>ProfileStore</name>
         <message>
-            <source>“%1” does not hold what a profile has there</source>
-            <translation>“%1”的内容不符合配置的要求</translation>
+            <source>invalid value for field “%1”</source>
+            <translation>字段“%1”的值无效</translation>
         </message>
         <message>
-            <source>it is too large for a profile</source>
-            <translation>文件过大，不是配置</translation>
+            <source>file is too large</source>
+            <translation>文件过大</translation>
         </message>
         <message>
-            <source>%1 cannot be written: %2</source>
+            <source>Cannot write %1: %2</source>
             <translation>无法写入 %1：%2</translation>
         </message>
         <message>
-            <source>it is not JSON (%1)</source>
-            <translation>不是 JSON（%1）</translation>
+            <source>invalid JSON (%1)</source>
+            <translation>JSON 无效（%1）</translation>
         </message>
         <message>
-            <source>it is JSON, but no profile of Swimscope</source>
-            <translation>是 JSON，但不是 Swimscope 的配置</translation>
+            <source>not a Swimscope profile</source>
+            <translation>不是 Swimscope 连接配置</translation>
         </message>
         <message>
-            <source>a newer Swimscope has written it</source>
-            <translation>由更新版本的 Swimscope 写入</translation>
+            <source>created by a newer version of Swimscope</source>
+            <translation>由更高版本的 Swimscope 创建</translation>
         </message>
         <message>
-            <source>The profile %1 cannot be read: %2. The file is left as it is.</source>
-            <translation>无法读取配置 %1：%2。文件保持原样。</translation>
+            <source>Cannot load profile %1: %2. The file was not modified.</source>
+            <translation>无法加载连接配置 %1：%2。文件未被修改。</translation>
         </message>
         <message>
-            <source>A profile needs a name</source>
-            <translation>配置需要名称</translation>
+            <source>Enter a profile name</source>
+            <translation>请输入连接配置名称</translation>
         </message>
         <message>
-            <source>Another profile is called %1</source>
-            <translation>已有名为 %1 的配置</translation>
+            <source>A profile named “%1” already exists</source>
+            <translation>已存在名为“%1”的连接配置</translation>
         </message>
         <message>
-            <source>There are %1 profiles already</source>
-            <translation>已有 %1 个配置</translation>
+            <source>Cannot save more than %1 profiles</source>
+            <translation>最多只能保存 %1 个连接配置</translation>
         </message>
         <message>
-            <source>The directory %1 cannot be made</source>
+            <source>Cannot create directory %1</source>
             <translation>无法创建目录 %1</translation>
         </message>
         <message>
-            <source>There is no such profile</source>
-            <translation>没有这个配置</translation>
+            <source>Profile not found</source>
+            <translation>找不到连接配置</translation>
         </message>
         <message>
-            <source>%1 cannot be deleted: %2</source>
+            <source>Cannot delete %1: %2</source>
             <translation>无法删除 %1：%2</translation>
         </message>
         <message>
-            <source>%1 cannot be imported: %2</source>
+            <source>Cannot import %1: %2</source>
             <translation>无法导入 %1：%2</translation>
         </message>
     </context>
     <context>
         <name>RttChart</name>
         <message>
-            <source>Round trip chart</source>
+            <source>%1 s</source>
+            <translation>%1 秒</translation>
+        </message>
+        <message>
+            <source>Round-trip time chart</source>
             <translation>往返时延图</translation>
         </message>
         <message>
-            <source>No round trip measured yet</source>
-            <translation>尚未测得往返时延</translation>
+            <source>No RTT samples yet</source>
+            <translation>暂无 RTT 样本</translation>
+        </message>
+        <message>
+            <source>no response</source>
+            <translation>无响应</translation>
         </message>
         <message numerus="yes">
-            <source>%n sample(s)</source>
+            <source>%n sample(s) in %1. Latest: %3 (%2 ago).</source>
             <translation>
-                <numerusform>%n 个样本</numerusform>
+                <numerusform>%1内有 %n 个样本。最新样本：%3（%2前）。</numerusform>
             </translation>
         </message>
         <message>
-            <source>No round trip yet. Press Ping now.</source>
-            <translation>尚无往返时延。请点击“立即 ping”。</translation>
+            <source>Min %1, median %2, p99 %3.</source>
+            <translation>最小值 %1，中位数 %2，p99 %3。</translation>
+        </message>
+        <message>
+            <source>No samples yet. Click “Ping now”.</source>
+            <translation>暂无样本。请点击“立即 ping”。</translation>
         </message>
         <message>
             <source>%1 ago</source>
@@ -6248,40 +6234,28 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <source>now</source>
             <translation>现在</translation>
         </message>
-        <message>
-            <source>no answer</source>
-            <translation>无应答</translation>
-        </message>
-        <message>
-            <source>%1 s</source>
-            <translation>%1 秒</translation>
-        </message>
-        <message>
-            <source> in %1; the last one %2 ago: %3</source>
-            <translation>，%1内；最近一个在 %2前：%3</translation>
-        </message>
-        <message>
-            <source>; min %1, median %2, p99 %3</source>
-            <translation>；最小 %1，中位数 %2，p99 %3</translation>
-        </message>
     </context>
     <context>
         <name>ConnectionBanner</name>
         <message>
-            <source>Contact level</source>
-            <translation>接入方式</translation>
+            <source>Mode</source>
+            <translation>模式</translation>
         </message>
         <message>
-            <source>as %1: looking for a member that answers</source>
-            <translation>名称 %1：正在寻找会应答的成员</translation>
+            <source>SIMULATION</source>
+            <translation>模拟</translation>
         </message>
         <message>
-            <source>%1 tells the others that it goes</source>
-            <translation>%1 正在告知其他成员它要离开</translation>
+            <source>LIVE LAB</source>
+            <translation>实时实验室</translation>
         </message>
         <message>
-            <source>no cluster is touched</source>
-            <translation>未连接任何集群</translation>
+            <source>OBSERVE</source>
+            <translation>观察</translation>
+        </message>
+        <message>
+            <source>OBSERVE (TCP ONLY)</source>
+            <translation>观察（仅 TCP）</translation>
         </message>
         <message>
             <source>OFFLINE</source>
@@ -6300,16 +6274,108 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>离开中</translation>
         </message>
         <message>
-            <source>ENDED</source>
-            <translation>已结束</translation>
+            <source>DISCONNECTED</source>
+            <translation>已断开</translation>
         </message>
         <message>
-            <source>health score %1</source>
-            <translation>健康分 %1</translation>
+            <source>REJECTED</source>
+            <translation>被拒绝</translation>
         </message>
         <message>
-            <source>0 is healthy; higher means our own probes were late or unanswered</source>
-            <translation>0 表示健康；越高表示本机探测越迟或无应答</translation>
+            <source>NO PEERS</source>
+            <translation>无其他节点</translation>
+        </message>
+        <message>
+            <source>NO NETWORK</source>
+            <translation>无网络</translation>
+        </message>
+        <message>
+            <source>No response since %1</source>
+            <translation>自 %1 起无响应</translation>
+        </message>
+        <message>
+            <source>No response yet</source>
+            <translation>尚无响应</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n node(s) responding · data age %1</source>
+            <translation>
+                <numerusform>%n 个节点有响应 · 最旧数据：%1前</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Measuring connectivity: pinging %n node(s) directly and indirectly. Not a cluster member.</source>
+            <translation>
+                <numerusform>正在测量连通性：直接和间接 ping %n 个节点。未加入集群。</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>No network traffic is sent.</source>
+            <translation>不产生网络流量。</translation>
+        </message>
+        <message>
+            <source>Real sockets on this host. Join address: %1</source>
+            <translation>使用本机的真实套接字。加入地址：%1</translation>
+        </message>
+        <message>
+            <source>Not a cluster member. Each ping consumes gossip retransmissions.</source>
+            <translation>未加入集群。每次 ping 都会消耗 Gossip 重传次数。</translation>
+        </message>
+        <message>
+            <source>Not a cluster member. Pings only nodes that fail a poll.</source>
+            <translation>未加入集群。仅 ping 轮询失败的节点。</translation>
+        </message>
+        <message>
+            <source>Local node %1: %2</source>
+            <translation>本地节点 %1：%2</translation>
+        </message>
+        <message>
+            <source>Joining as %1. Waiting for a node to respond.</source>
+            <translation>正在以 %1 的名称加入，等待节点响应。</translation>
+        </message>
+        <message>
+            <source>%1 is leaving the cluster.</source>
+            <translation>%1 正在离开集群。</translation>
+        </message>
+        <message>
+            <source>Showing data from %1.</source>
+            <translation>当前显示的是 %1 的数据。</translation>
+        </message>
+        <message>
+            <source>Not connected to a cluster.</source>
+            <translation>未连接到集群。</translation>
+        </message>
+        <message>
+            <source>Cluster member %1 since %2</source>
+            <translation>集群成员 %1，加入于 %2</translation>
+        </message>
+        <message>
+            <source>Cluster member %1 since %2, listed by %3 of %4 nodes</source>
+            <translation>集群成员 %1，加入于 %2，已被 %3/%4 个节点列出</translation>
+        </message>
+        <message>
+            <source>Health score: %1</source>
+            <translation>健康分：%1</translation>
+        </message>
+        <message>
+            <source>Number of responding nodes and the age of the least recently updated member list</source>
+            <translation>有响应的节点数，以及最久未更新的成员表距今的时间</translation>
+        </message>
+        <message>
+            <source>Health score of the local node. 0 is healthy. Higher values mean that its probes were acknowledged late or not at all.</source>
+            <translation>本地节点的健康分。0 表示健康，数值越高表示其探测的应答越迟或没有应答。</translation>
+        </message>
+        <message>
+            <source>PRODUCTION</source>
+            <translation>生产环境</translation>
+        </message>
+        <message>
+            <source>This profile is marked as production. Sending requires confirmation.</source>
+            <translation>此连接配置已标记为生产环境，发送前需要确认。</translation>
+        </message>
+        <message>
+            <source>Since %1</source>
+            <translation>自 %1 起</translation>
         </message>
         <message>
             <source>Sending allowed</source>
@@ -6320,108 +6386,12 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>允许发送</translation>
         </message>
         <message>
-            <source>Messages leave this window when you send them. Press to lock.</source>
-            <translation>按下“发送”后消息就会发出。点击此处可锁定。</translation>
+            <source>Sending is allowed. Click to lock it.</source>
+            <translation>已允许发送。点击可锁定。</translation>
         </message>
         <message>
-            <source>Sending is locked. Press to allow it for this session.</source>
-            <translation>发送已锁定。点击以在本次会话中允许发送。</translation>
-        </message>
-        <message>
-            <source>TAP</source>
-            <translation>TAP</translation>
-        </message>
-        <message>
-            <source>PEEK</source>
-            <translation>PEEK</translation>
-        </message>
-        <message>
-            <source>no answer yet</source>
-            <translation>尚无应答</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n observer(s) answered, oldest %1</source>
-            <translation>
-                <numerusform>%n 个观察者已应答，最早 %1前</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>reads and pings; nothing is announced, each ping uses up a little gossip</source>
-            <translation>读取并 ping；不宣告任何内容，每次 ping 会用掉少许 Gossip</translation>
-        </message>
-        <message>
-            <source>Members that have answered, and the age of the oldest of their last answers</source>
-            <translation>已应答的成员数，以及各自最近应答中最旧的一个距今多久</translation>
-        </message>
-        <message>
-            <source>PRODUCTION</source>
-            <translation>生产环境</translation>
-        </message>
-        <message>
-            <source>This profile is marked production: sending asks first</source>
-            <translation>此配置标记为生产环境：发送前会先询问</translation>
-        </message>
-        <message>
-            <source>SIMULATION</source>
-            <translation>模拟</translation>
-        </message>
-        <message>
-            <source>LIVE LAB</source>
-            <translation>实时实验室</translation>
-        </message>
-        <message>
-            <source>nothing here touches a network</source>
-            <translation>纯模拟，不产生网络流量</translation>
-        </message>
-        <message>
-            <source>real sockets on this computer; others join at %1</source>
-            <translation>使用本机的真实套接字；其他程序可通过 %1 加入</translation>
-        </message>
-        <message>
-            <source>REFUSED</source>
-            <translation>被拒绝</translation>
-        </message>
-        <message>
-            <source>ALONE</source>
-            <translation>孤立</translation>
-        </message>
-        <message>
-            <source>NO NETWORK</source>
-            <translation>无网络</translation>
-        </message>
-        <message>
-            <source>as %1: %2</source>
-            <translation>名称 %1：%2</translation>
-        </message>
-        <message numerus="yes">
-            <source>measures links: pings %n member(s) and has them ping each other, nothing is announced</source>
-            <translation>
-                <numerusform>正在测量链路：ping %n 个成员并让它们互相 ping，不宣告任何内容</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>reads tables, pings who does not answer; announces nothing</source>
-            <translation>读取成员表，ping 没有应答的成员；不宣告任何内容</translation>
-        </message>
-        <message>
-            <source>nothing is sent any more; what you see is as of %1</source>
-            <translation>不再发送任何内容；所见为 %1 时的状态</translation>
-        </message>
-        <message>
-            <source>Since %1</source>
-            <translation>自 %1 起</translation>
-        </message>
-        <message>
-            <source>nobody answers since %1</source>
-            <translation>自 %1 起没有成员应答</translation>
-        </message>
-        <message>
-            <source>as %1 since %2: others probe you and see you go</source>
-            <translation>名称 %1，自 %2 起：其他成员会探测您，并会察觉您的离开</translation>
-        </message>
-        <message>
-            <source>as %1 since %2, listed by %3 of %4: they probe you and see you go</source>
-            <translation>名称 %1，自 %2 起，%4 个成员中有 %3 个列出您：它们会探测您，并会察觉您的离开</translation>
+            <source>Sending is locked. Click to allow it for this session.</source>
+            <translation>发送已锁定。点击可在本次会话中允许发送。</translation>
         </message>
     </context>
     <context>
@@ -6431,30 +6401,30 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>所选节点</translation>
         </message>
         <message>
-            <source>Details  F9</source>
-            <translation>详情 F9</translation>
+            <source>Details (F9)</source>
+            <translation>详情（F9）</translation>
         </message>
         <message>
-            <source>Open the details of this node</source>
-            <translation>打开此节点的详情</translation>
+            <source>Show node details</source>
+            <translation>显示节点详情</translation>
         </message>
     </context>
     <context>
         <name>SessionBridge</name>
         <message>
-            <source>There is no session; connect first</source>
-            <translation>没有会话；请先连接</translation>
+            <source>Invalid command. Run “help” for the syntax of the keys command.</source>
+            <translation>命令无效。运行“help”可查看 keys 命令的语法。</translation>
         </message>
         <message>
-            <source>Not understood; help shows how keys are changed</source>
-            <translation>无法理解；help 会说明如何更改密钥</translation>
+            <source>Not connected. Connect to a cluster first.</source>
+            <translation>未连接。请先连接集群。</translation>
         </message>
     </context>
     <context>
         <name>SessionPages</name>
         <message>
-            <source>Views</source>
-            <translation>视图</translation>
+            <source>Pages</source>
+            <translation>页面</translation>
         </message>
         <message>
             <source>Console</source>
@@ -6472,8 +6442,8 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
     <context>
         <name>SessionStatus</name>
         <message>
-            <source>Peers still hold our name for %1; they must forget it before we are in</source>
-            <translation>其他成员仍认为我们的名称属于 %1；待它们将其遗忘后才算加入</translation>
+            <source>Peers still list the local node&apos;s name at %1. The join cannot complete until that entry is reaped.</source>
+            <translation>其他节点仍将本地节点的名称登记在 %1。该记录被清除后才能完成加入。</translation>
         </message>
     </context>
     <context>
@@ -6481,6 +6451,10 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         <message>
             <source>State history</source>
             <translation>状态历史</translation>
+        </message>
+        <message>
+            <source>%1 from %2 for %3, incarnation %4</source>
+            <translation>%1，始于 %2，持续 %3，incarnation %4</translation>
         </message>
         <message numerus="yes">
             <source>%n suspicion(s)</source>
@@ -6496,13 +6470,17 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <source>now</source>
             <translation>现在</translation>
         </message>
-        <message>
-            <source>%1 from %2 for %3, incarnation %4</source>
-            <translation>自 %2 起%1，持续 %3，incarnation %4</translation>
-        </message>
     </context>
     <context>
         <name>StatusLine</name>
+        <message>
+            <source>Simulation, combined view</source>
+            <translation>模拟，综合视图</translation>
+        </message>
+        <message>
+            <source>Simulation, view from %1</source>
+            <translation>模拟，%1 的视角</translation>
+        </message>
         <message>
             <source>Not connected</source>
             <translation>未连接</translation>
@@ -6512,23 +6490,65 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>已断开</translation>
         </message>
         <message>
-            <source>joining as %1</source>
-            <translation>正以 %1 加入</translation>
+            <source>No nodes responding</source>
+            <translation>所有节点均无响应</translation>
+        </message>
+        <message numerus="yes">
+            <source>Polling %n node(s)</source>
+            <translation>
+                <numerusform>正在轮询 %n 个节点</numerusform>
+            </translation>
         </message>
         <message>
-            <source>leaving</source>
+            <source>Waiting for a response</source>
+            <translation>正在等待响应</translation>
+        </message>
+        <message>
+            <source>Joining as %1</source>
+            <translation>正在以 %1 的名称加入</translation>
+        </message>
+        <message>
+            <source>Leaving</source>
             <translation>正在离开</translation>
         </message>
         <message>
-            <source>member %1 at %2</source>
-            <translation>成员 %1，地址 %2</translation>
+            <source>Combined view</source>
+            <translation>综合视图</translation>
         </message>
         <message>
-            <source>Serf dialect</source>
-            <translation>Serf 方言</translation>
+            <source>Joined as %1 (%2)</source>
+            <translation>已加入：%1（%2）</translation>
         </message>
         <message>
-            <source>plain memberlist</source>
+            <source>Not a cluster member</source>
+            <translation>未加入集群</translation>
+        </message>
+        <message>
+            <source>No network</source>
+            <translation>无网络</translation>
+        </message>
+        <message>
+            <source>Reproducible with the same random seed</source>
+            <translation>使用相同的随机种子可重现</translation>
+        </message>
+        <message>
+            <source>No response yet</source>
+            <translation>尚无响应</translation>
+        </message>
+        <message>
+            <source>Serf</source>
+            <translation>Serf</translation>
+        </message>
+        <message>
+            <source>Alertmanager</source>
+            <translation>Alertmanager</translation>
+        </message>
+        <message>
+            <source>dskit (e.g. Loki, Mimir)</source>
+            <translation>dskit（如 Loki、Mimir）</translation>
+        </message>
+        <message>
+            <source>Plain memberlist</source>
             <translation>普通 memberlist</translation>
         </message>
         <message>
@@ -6537,7 +6557,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
         <message>
             <source>label “%1”</source>
-            <translation>label“%1”</translation>
+            <translation>label 为“%1”</translation>
         </message>
         <message>
             <source>encrypted</source>
@@ -6551,6 +6571,14 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <source>, </source>
             <translation>，</translation>
         </message>
+        <message>
+            <source>In %1/s, out %2/s</source>
+            <translation>收 %1/秒，发 %2/秒</translation>
+        </message>
+        <message>
+            <source>In %1, out %2 packets/s</source>
+            <translation>收 %1、发 %2 个数据包/秒</translation>
+        </message>
         <message numerus="yes">
             <source>%n node(s)</source>
             <translation>
@@ -6558,74 +6586,16 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             </translation>
         </message>
         <message>
-            <source>in %1, out %2 packets/s</source>
-            <translation>收 %1、发 %2 包/秒</translation>
-        </message>
-        <message>
-            <source>dropped %1, rejected %2</source>
+            <source>Dropped %1, rejected %2</source>
             <translation>丢弃 %1、拒绝 %2</translation>
         </message>
         <message>
-            <source>Reports lost on the way to the screen, and packets we did not accept</source>
-            <translation>送达屏幕前丢失的报告，以及本机未接受的数据包</translation>
+            <source>Events dropped before they could be displayed, and incoming packets that were rejected</source>
+            <translation>显示前被丢弃的事件数，以及被拒绝的入站数据包数</translation>
         </message>
         <message>
             <source>Status</source>
             <translation>状态</translation>
-        </message>
-        <message numerus="yes">
-            <source>reading from %n member(s)</source>
-            <translation>
-                <numerusform>正在读取 %n 个成员</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>asking for a first answer</source>
-            <translation>正在等待第一个应答</translation>
-        </message>
-        <message>
-            <source>Alertmanager’s state</source>
-            <translation>Alertmanager 状态</translation>
-        </message>
-        <message>
-            <source>simulation, seen by %1</source>
-            <translation>模拟，由 %1 观察</translation>
-        </message>
-        <message>
-            <source>deterministic: same seed, same run</source>
-            <translation>确定性：随机种子相同，运行相同</translation>
-        </message>
-        <message>
-            <source>simulation, seen by everybody</source>
-            <translation>模拟，从所有节点观察</translation>
-        </message>
-        <message>
-            <source>seen by everybody</source>
-            <translation>从所有节点观察</translation>
-        </message>
-        <message>
-            <source>in %1/s, out %2/s</source>
-            <translation>收 %1/秒，发 %2/秒</translation>
-        </message>
-        <message>
-            <source>no member has answered yet</source>
-            <translation>尚无成员应答</translation>
-        </message>
-        <message>
-            <source>no member answers</source>
-            <translation>没有成员应答</translation>
-        </message>
-        <message>
-            <source>not a member</source>
-            <translation>不是成员</translation>
-        </message>
-        <message>
-            <source>no network</source>
-            <translation>没有网络</translation>
-        </message>
-        <message>
-            <source>dskit, as in Loki and Mimir</source>
-            <translation>dskit，如 Loki 和 Mimir</translation>
         </message>
     </context>
     <context>
@@ -6647,6 +6617,22 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>%1 天 %2:%3</translation>
         </message>
         <message>
+            <source>%1 min</source>
+            <translation>%1 分钟</translation>
+        </message>
+        <message>
+            <source>%1 h</source>
+            <translation>%1 小时</translation>
+        </message>
+        <message>
+            <source>%1 d</source>
+            <translation>%1 天</translation>
+        </message>
+        <message>
+            <source>&lt; %1 ms</source>
+            <translation>&lt; %1 ms</translation>
+        </message>
+        <message>
             <source>%1 ms</source>
             <translation>%1 ms</translation>
         </message>
@@ -6661,6 +6647,21 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         <message>
             <source>%1 MB</source>
             <translation>%1 MB</translation>
+        </message>
+        <message>
+            <source>before %1</source>
+            <comment>a time of day</comment>
+            <translation>%1 之前</translation>
+        </message>
+        <message>
+            <source>more than %1</source>
+            <comment>a duration</comment>
+            <translation>超过 %1</translation>
+        </message>
+        <message>
+            <source>%1 s</source>
+            <comment>a time in seconds</comment>
+            <translation>%1 秒</translation>
         </message>
         <message>
             <source>alive</source>
@@ -6679,43 +6680,12 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>已离开</translation>
         </message>
         <message>
-            <source>%1 s</source>
-            <comment>a time in seconds</comment>
-            <translation>%1 秒</translation>
-        </message>
-        <message>
             <source>disputed</source>
             <translation>有争议</translation>
         </message>
         <message>
             <source>unknown</source>
             <translation>未知</translation>
-        </message>
-        <message>
-            <source>before %1</source>
-            <comment>a time of day</comment>
-            <translation>%1 之前</translation>
-        </message>
-        <message>
-            <source>more than %1</source>
-            <comment>a duration</comment>
-            <translation>超过 %1</translation>
-        </message>
-        <message>
-            <source>%1 min</source>
-            <translation>%1 分钟</translation>
-        </message>
-        <message>
-            <source>%1 h</source>
-            <translation>%1 小时</translation>
-        </message>
-        <message>
-            <source>%1 d</source>
-            <translation>%1 天</translation>
-        </message>
-        <message>
-            <source>&lt; %1 ms</source>
-            <translation>&lt; %1 ms</translation>
         </message>
         <message>
             <source>, </source>
@@ -6725,20 +6695,36 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
     <context>
         <name>SideBar</name>
         <message>
-            <source>Views</source>
-            <translation>视图</translation>
+            <source>Pages</source>
+            <translation>页面</translation>
         </message>
         <message>
-            <source>Watch</source>
-            <translation>观察</translation>
+            <source>Cluster</source>
+            <translation>集群</translation>
         </message>
         <message>
-            <source>Wire</source>
-            <translation>通信</translation>
+            <source>Activity</source>
+            <translation>活动</translation>
+        </message>
+        <message>
+            <source>Learn</source>
+            <translation>学习</translation>
         </message>
         <message>
             <source>Nodes</source>
             <translation>节点</translation>
+        </message>
+        <message>
+            <source>Member views</source>
+            <translation>成员视图</translation>
+        </message>
+        <message>
+            <source>Connectivity</source>
+            <translation>连通性</translation>
+        </message>
+        <message>
+            <source>Findings</source>
+            <translation>诊断</translation>
         </message>
         <message>
             <source>Events</source>
@@ -6749,22 +6735,6 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>消息</translation>
         </message>
         <message>
-            <source>Beliefs</source>
-            <translation>成员视图</translation>
-        </message>
-        <message>
-            <source>Links</source>
-            <translation>链路</translation>
-        </message>
-        <message>
-            <source>Findings</source>
-            <translation>诊断</translation>
-        </message>
-        <message>
-            <source>Learn</source>
-            <translation>学习</translation>
-        </message>
-        <message>
             <source>Lab</source>
             <translation>实验室</translation>
         </message>
@@ -6772,32 +6742,48 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
     <context>
         <name>WelcomePage</name>
         <message>
-            <source>Welcome</source>
-            <translation>欢迎</translation>
+            <source>production</source>
+            <translation>生产环境</translation>
         </message>
         <message>
-            <source>Swimscope&apos;s mark</source>
+            <source>Swimscope logo</source>
             <translation>Swimscope 标志</translation>
         </message>
         <message>
-            <source>See a gossip cluster as its members see it</source>
-            <translation>以成员的视角观察 Gossip 集群</translation>
+            <source>Monitor and diagnose memberlist (SWIM) clusters</source>
+            <translation>监控和诊断 memberlist（SWIM）集群</translation>
         </message>
         <message>
-            <source>host:port, such as 10.0.1.50:7946</source>
-            <translation>主机:端口，例如 10.0.1.50:7946</translation>
+            <source>Observe a cluster</source>
+            <translation>观察集群</translation>
         </message>
         <message>
-            <source>Address of any member</source>
-            <translation>任一成员的地址</translation>
+            <source>Monitor a cluster without joining it.</source>
+            <translation>无需加入即可监控集群。</translation>
         </message>
         <message>
-            <source>More ways to connect</source>
-            <translation>更多连接方式</translation>
+            <source>Enter the address of any node in the cluster</source>
+            <translation>请输入集群中任一节点的地址</translation>
         </message>
         <message>
-            <source>Open the demo</source>
-            <translation>打开演示</translation>
+            <source>Recent</source>
+            <translation>最近使用</translation>
+        </message>
+        <message>
+            <source>Recent and saved</source>
+            <translation>最近使用和已保存</translation>
+        </message>
+        <message>
+            <source>Recent clusters</source>
+            <translation>最近使用的集群</translation>
+        </message>
+        <message>
+            <source>Recent and saved clusters</source>
+            <translation>最近使用和已保存的集群</translation>
+        </message>
+        <message>
+            <source>%1, %2</source>
+            <translation>%1，%2</translation>
         </message>
         <message numerus="yes">
             <source>%n node(s)</source>
@@ -6806,96 +6792,80 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             </translation>
         </message>
         <message numerus="yes">
-            <source>Open a demo of %n node(s)</source>
+            <source>Open a lab with %n node(s)</source>
             <translation>
-                <numerusform>打开 %n 个节点的演示</numerusform>
+                <numerusform>打开包含 %n 个节点的实验室</numerusform>
             </translation>
-        </message>
-        <message>
-            <source>Reading begins at a member: give an address</source>
-            <translation>读取要从某个成员开始：请给出地址</translation>
-        </message>
-        <message>
-            <source>%1, %2</source>
-            <translation>%1，%2</translation>
-        </message>
-        <message>
-            <source>Watch a cluster</source>
-            <translation>观察集群</translation>
-        </message>
-        <message>
-            <source>Reads from one member. Nothing is announced or left behind.</source>
-            <translation>从一个成员读取。不宣告任何内容，也不留下任何痕迹。</translation>
-        </message>
-        <message>
-            <source>Peek</source>
-            <translation>Peek</translation>
-        </message>
-        <message>
-            <source>Read the cluster at this address</source>
-            <translation>读取此地址的集群</translation>
-        </message>
-        <message>
-            <source>Recent</source>
-            <translation>最近</translation>
-        </message>
-        <message>
-            <source>Recent clusters</source>
-            <translation>最近的集群</translation>
-        </message>
-        <message>
-            <source>More ways to connect…</source>
-            <translation>更多连接方式…</translation>
-        </message>
-        <message>
-            <source>production</source>
-            <translation>生产环境</translation>
-        </message>
-        <message>
-            <source>Lesson %1: %2</source>
-            <translation>第 %1 课：%2</translation>
         </message>
         <message>
             <source>Open the lab</source>
             <translation>打开实验室</translation>
         </message>
         <message>
-            <source>A living cluster in ten seconds. No network is touched.</source>
-            <translation>十秒钟即可运行一个集群，不产生网络流量。</translation>
-        </message>
-        <message numerus="yes">
-            <source>Open a lab of %n node(s)</source>
-            <translation>
-                <numerusform>打开有 %n 个节点的实验室</numerusform>
-            </translation>
+            <source>Run a simulated cluster with no network traffic.</source>
+            <translation>运行模拟集群，不产生网络流量。</translation>
         </message>
         <message>
             <source>Lessons</source>
             <translation>课程</translation>
         </message>
         <message>
-            <source>Real nodes on this computer that any memberlist program can join</source>
-            <translation>本机上的真实节点，任何 memberlist 程序都可以加入</translation>
+            <source>Custom lab…</source>
+            <translation>自定义实验室…</translation>
         </message>
         <message>
-            <source>Another lab…</source>
-            <translation>其他实验室…</translation>
+            <source>Open run or script…</source>
+            <translation>打开运行记录或脚本…</translation>
         </message>
         <message>
-            <source>Open a run or script…</source>
-            <translation>打开运行或脚本…</translation>
+            <source>Start a demo cluster</source>
+            <translation>启动演示集群</translation>
         </message>
         <message>
-            <source>Nothing yet. Try the demo: it stays on this computer.</source>
-            <translation>还没有。试试演示：它只在本机上运行。</translation>
+            <source>Real nodes on this host that any memberlist program can join</source>
+            <translation>在本机运行真实节点，任何 memberlist 程序均可加入</translation>
+        </message>
+        <message numerus="yes">
+            <source>Start a demo cluster with %n node(s)</source>
+            <translation>
+                <numerusform>启动包含 %n 个节点的演示集群</numerusform>
+            </translation>
         </message>
         <message>
-            <source>Recent and saved</source>
-            <translation>最近使用和已保存</translation>
+            <source>Lesson %1: %2</source>
+            <translation>第 %1 课：%2</translation>
         </message>
         <message>
-            <source>Recent and saved clusters</source>
-            <translation>最近使用和已保存的集群</translation>
+            <source>Welcome</source>
+            <translation>欢迎</translation>
+        </message>
+        <message>
+            <source>host:port, e.g. 10.0.1.50:7946</source>
+            <translation>主机:端口，例如 10.0.1.50:7946</translation>
+        </message>
+        <message>
+            <source>Address of any node</source>
+            <translation>任一节点的地址</translation>
+        </message>
+        <message>
+            <source>Observe</source>
+            <translation>观察</translation>
+        </message>
+        <message>
+            <source>Observe the cluster at this address</source>
+            <translation>观察此地址的集群</translation>
+        </message>
+        <message>
+            <source>No recent clusters. Try the demo cluster, which runs on this host.</source>
+            <translation>暂无最近使用的集群。可以试用在本机运行的演示集群。</translation>
+        </message>
+        <message>
+            <source>More connection options…</source>
+            <translation>更多连接选项…</translation>
+        </message>
+        <message>
+            <source>More connection options</source>
+            <translation>更多连接选项</translation>
         </message>
     </context>
     <context>
@@ -6917,12 +6887,60 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>连接</translation>
         </message>
         <message>
-            <source>Open the &amp;demo</source>
-            <translation>打开演示(&amp;D)</translation>
+            <source>&amp;Recent connections</source>
+            <translation>最近的连接(&amp;R)</translation>
+        </message>
+        <message>
+            <source>Start &amp;page</source>
+            <translation>起始页(&amp;P)</translation>
+        </message>
+        <message>
+            <source>Open &amp;demo cluster</source>
+            <translation>打开演示集群(&amp;D)</translation>
+        </message>
+        <message>
+            <source>New &amp;lab…</source>
+            <translation>新建实验室(&amp;L)…</translation>
+        </message>
+        <message>
+            <source>Lesso&amp;ns</source>
+            <translation>课程(&amp;N)</translation>
+        </message>
+        <message>
+            <source>Save a &amp;copy of this lesson…</source>
+            <translation>保存本课程的副本(&amp;C)…</translation>
+        </message>
+        <message>
+            <source>Open custom lessons &amp;folder</source>
+            <translation>打开自定义课程文件夹(&amp;F)</translation>
+        </message>
+        <message>
+            <source>&amp;Open lab run or script…</source>
+            <translation>打开实验室运行记录或脚本(&amp;O)…</translation>
+        </message>
+        <message>
+            <source>&amp;Save lab run…</source>
+            <translation>保存实验室运行记录(&amp;S)…</translation>
+        </message>
+        <message>
+            <source>&amp;Export as image…</source>
+            <translation>导出为图片(&amp;E)…</translation>
+        </message>
+        <message>
+            <source>Export ta&amp;ble…</source>
+            <translation>导出表格(&amp;B)…</translation>
+        </message>
+        <message>
+            <source>Export lab coun&amp;ters…</source>
+            <translation>导出实验室计数器(&amp;T)…</translation>
         </message>
         <message>
             <source>D&amp;isconnect</source>
             <translation>断开(&amp;I)</translation>
+        </message>
+        <message>
+            <source>Disconnect</source>
+            <translation>断开</translation>
         </message>
         <message>
             <source>&amp;Quit</source>
@@ -6931,6 +6949,14 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         <message>
             <source>&amp;Edit</source>
             <translation>编辑(&amp;E)</translation>
+        </message>
+        <message>
+            <source>&amp;Undo lab action</source>
+            <translation>撤销实验室操作(&amp;U)</translation>
+        </message>
+        <message>
+            <source>&amp;Redo lab action</source>
+            <translation>重做实验室操作(&amp;R)</translation>
         </message>
         <message>
             <source>&amp;Find</source>
@@ -6942,10 +6968,10 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
         <message>
             <source>Copy rows as &amp;JSON</source>
-            <translation>以 JSON 复制行(&amp;J)</translation>
+            <translation>将行复制为 JSON(&amp;J)</translation>
         </message>
         <message>
-            <source>Clear the con&amp;sole</source>
+            <source>Clear con&amp;sole</source>
             <translation>清空控制台(&amp;S)</translation>
         </message>
         <message>
@@ -6957,12 +6983,28 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>节点(&amp;N)</translation>
         </message>
         <message>
+            <source>Member &amp;views</source>
+            <translation>成员视图(&amp;V)</translation>
+        </message>
+        <message>
+            <source>Connectivit&amp;y</source>
+            <translation>连通性(&amp;Y)</translation>
+        </message>
+        <message>
+            <source>Find&amp;ings</source>
+            <translation>诊断(&amp;I)</translation>
+        </message>
+        <message>
             <source>&amp;Events</source>
             <translation>事件(&amp;E)</translation>
         </message>
         <message>
             <source>&amp;Messages</source>
             <translation>消息(&amp;M)</translation>
+        </message>
+        <message>
+            <source>L&amp;ab</source>
+            <translation>实验室(&amp;A)</translation>
         </message>
         <message>
             <source>Node &amp;details</source>
@@ -6977,8 +7019,8 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>主题(&amp;T)</translation>
         </message>
         <message>
-            <source>As the desktop</source>
-            <translation>跟随桌面</translation>
+            <source>System</source>
+            <translation>跟随系统</translation>
         </message>
         <message>
             <source>Light</source>
@@ -6993,120 +7035,8 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>语言(&amp;L)</translation>
         </message>
         <message>
-            <source>System</source>
-            <translation>跟随系统</translation>
-        </message>
-        <message>
-            <source>&amp;Reset layout</source>
-            <translation>重置布局(&amp;R)</translation>
-        </message>
-        <message>
-            <source>F&amp;ull screen</source>
-            <translation>全屏(&amp;U)</translation>
-        </message>
-        <message>
-            <source>&amp;Cluster</source>
-            <translation>集群(&amp;C)</translation>
-        </message>
-        <message>
-            <source>Ne&amp;xt node</source>
-            <translation>下一个节点(&amp;X)</translation>
-        </message>
-        <message>
-            <source>&amp;Previous node</source>
-            <translation>上一个节点(&amp;P)</translation>
-        </message>
-        <message>
-            <source>P&amp;ing the selected node</source>
-            <translation>ping 所选节点(&amp;I)</translation>
-        </message>
-        <message>
-            <source>&amp;Message to the selected node…</source>
-            <translation>向所选节点发消息(&amp;M)…</translation>
-        </message>
-        <message>
-            <source>Copy the &amp;address to join at</source>
-            <translation>复制可加入的地址(&amp;A)</translation>
-        </message>
-        <message>
-            <source>&amp;Help</source>
-            <translation>帮助(&amp;H)</translation>
-        </message>
-        <message>
-            <source>&amp;Keyboard shortcuts</source>
-            <translation>键盘快捷键(&amp;K)</translation>
-        </message>
-        <message>
-            <source>&amp;About Swimscope</source>
-            <translation>关于 Swimscope(&amp;A)</translation>
-        </message>
-        <message>
-            <source>Disconnect</source>
-            <translation>断开</translation>
-        </message>
-        <message>
-            <source>&amp;Zoom in</source>
-            <translation>放大(&amp;Z)</translation>
-        </message>
-        <message>
-            <source>Zoom &amp;out</source>
-            <translation>缩小(&amp;O)</translation>
-        </message>
-        <message>
-            <source>Normal &amp;size</source>
-            <translation>正常大小(&amp;S)</translation>
-        </message>
-        <message>
-            <source>&amp;Beliefs</source>
-            <translation>成员视图(&amp;B)</translation>
-        </message>
-        <message>
-            <source>Lin&amp;ks</source>
-            <translation>链路(&amp;K)</translation>
-        </message>
-        <message>
-            <source>Find&amp;ings</source>
-            <translation>诊断(&amp;I)</translation>
-        </message>
-        <message>
-            <source>&amp;Open a lab run or script…</source>
-            <translation>打开实验室运行或脚本(&amp;O)…</translation>
-        </message>
-        <message>
-            <source>&amp;Save the lab run…</source>
-            <translation>保存实验室运行(&amp;S)…</translation>
-        </message>
-        <message>
-            <source>L&amp;ab</source>
-            <translation>实验室(&amp;A)</translation>
-        </message>
-        <message>
-            <source>&amp;Export this view as a picture…</source>
-            <translation>将此视图导出为图片(&amp;E)…</translation>
-        </message>
-        <message>
-            <source>Export the lab’s coun&amp;ters…</source>
-            <translation>导出实验室计数器(&amp;T)…</translation>
-        </message>
-        <message>
-            <source>&amp;Projector mode</source>
-            <translation>投影模式(&amp;P)</translation>
-        </message>
-        <message>
-            <source>New &amp;lab…</source>
-            <translation>新建实验室(&amp;L)…</translation>
-        </message>
-        <message>
-            <source>&amp;Copy this lesson to edit it…</source>
-            <translation>复制本课以便编辑(&amp;C)…</translation>
-        </message>
-        <message>
-            <source>&amp;Folder of your own lessons</source>
-            <translation>您自己的课程文件夹(&amp;F)</translation>
-        </message>
-        <message>
-            <source>Lesso&amp;ns</source>
-            <translation>课程(&amp;N)</translation>
+            <source>Animati&amp;ons</source>
+            <translation>动画(&amp;O)</translation>
         </message>
         <message>
             <source>Full</source>
@@ -7117,60 +7047,96 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>减弱</translation>
         </message>
         <message>
-            <source>&amp;How things move</source>
-            <translation>动效(&amp;H)</translation>
+            <source>&amp;Zoom in</source>
+            <translation>放大(&amp;Z)</translation>
         </message>
         <message>
-            <source>&amp;Undo in the lab</source>
-            <translation>撤销实验操作(&amp;U)</translation>
+            <source>Zoom o&amp;ut</source>
+            <translation>缩小(&amp;U)</translation>
         </message>
         <message>
-            <source>&amp;Redo in the lab</source>
-            <translation>重做实验操作(&amp;R)</translation>
+            <source>Actual &amp;size</source>
+            <translation>实际大小(&amp;S)</translation>
         </message>
         <message>
-            <source>&amp;Kill the selected node</source>
-            <translation>终止所选节点(&amp;K)</translation>
+            <source>&amp;Reset layout</source>
+            <translation>重置布局(&amp;R)</translation>
         </message>
         <message>
-            <source>&amp;Restart the selected node</source>
-            <translation>重启所选节点(&amp;R)</translation>
+            <source>&amp;Full screen</source>
+            <translation>全屏(&amp;F)</translation>
         </message>
         <message>
-            <source>Alerts on the &amp;desktop</source>
-            <translation>桌面提醒(&amp;D)</translation>
+            <source>&amp;Projector mode</source>
+            <translation>投影模式(&amp;P)</translation>
         </message>
         <message>
-            <source>&amp;Contact</source>
-            <translation>接入方式(&amp;C)</translation>
+            <source>&amp;Cluster</source>
+            <translation>集群(&amp;C)</translation>
         </message>
         <message>
-            <source>&amp;Peek: read only</source>
-            <translation>Peek：只读取(&amp;P)</translation>
+            <source>M&amp;ode</source>
+            <translation>模式(&amp;O)</translation>
         </message>
         <message>
-            <source>&amp;Tap: read and ping</source>
-            <translation>Tap：读取并 ping(&amp;T)</translation>
+            <source>Observe (&amp;TCP only)</source>
+            <translation>观察（仅 TCP）(&amp;T)</translation>
         </message>
         <message>
-            <source>&amp;Join: be a member</source>
-            <translation>Join：成为成员(&amp;J)</translation>
+            <source>&amp;Observe</source>
+            <translation>观察(&amp;O)</translation>
         </message>
         <message>
-            <source>&amp;Recent</source>
-            <translation>最近使用(&amp;R)</translation>
+            <source>&amp;Join</source>
+            <translation>加入(&amp;J)</translation>
         </message>
         <message>
-            <source>Start &amp;page</source>
-            <translation>起始页(&amp;P)</translation>
+            <source>Ne&amp;xt node</source>
+            <translation>下一个节点(&amp;X)</translation>
+        </message>
+        <message>
+            <source>&amp;Previous node</source>
+            <translation>上一个节点(&amp;P)</translation>
+        </message>
+        <message>
+            <source>P&amp;ing node</source>
+            <translation>Ping 节点(&amp;I)</translation>
+        </message>
+        <message>
+            <source>Send &amp;message to node…</source>
+            <translation>向节点发送消息(&amp;M)…</translation>
+        </message>
+        <message>
+            <source>&amp;Kill node</source>
+            <translation>终止节点(&amp;K)</translation>
+        </message>
+        <message>
+            <source>&amp;Restart node</source>
+            <translation>重启节点(&amp;R)</translation>
+        </message>
+        <message>
+            <source>Copy join &amp;address</source>
+            <translation>复制加入地址(&amp;A)</translation>
+        </message>
+        <message>
+            <source>&amp;Desktop notifications</source>
+            <translation>桌面通知(&amp;D)</translation>
+        </message>
+        <message>
+            <source>&amp;Help</source>
+            <translation>帮助(&amp;H)</translation>
         </message>
         <message>
             <source>Swimscope &amp;help</source>
             <translation>Swimscope 帮助(&amp;H)</translation>
         </message>
         <message>
-            <source>Export this view’s ro&amp;ws…</source>
-            <translation>导出此视图的行(&amp;W)…</translation>
+            <source>&amp;Keyboard shortcuts</source>
+            <translation>键盘快捷键(&amp;K)</translation>
+        </message>
+        <message>
+            <source>&amp;About Swimscope</source>
+            <translation>关于 Swimscope(&amp;A)</translation>
         </message>
     </context>
     <context>
@@ -7180,56 +7146,70 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>%1，incarnation %2</translation>
         </message>
         <message>
-            <source>does not list it</source>
-            <translation>未列出它</translation>
+            <source>not listed</source>
+            <translation>未列出</translation>
         </message>
         <message>
-            <source>%1 does not list %2: it never heard of it, or has forgotten it.</source>
-            <translation>%1 未列出 %2：从未听说过它，或已将其遗忘。</translation>
+            <source>%2 is not in the member list of %1. It was either never added or has been reaped.</source>
+            <translation>%2 不在 %1 的成员表中：从未添加，或已被清除。</translation>
         </message>
         <message>
-            <source>Higher incarnations win. When the two meet, %1 at %2 beats %3 at %4 and comes back.</source>
-            <translation>编号更大的 incarnation 胜出。两者相遇时，%1 自己的 %2 胜过“%3”所据的 %4，它便会恢复。</translation>
+            <source>%1 reports itself alive at incarnation %2, which will override this entry (%3 at incarnation %4) when the two nodes sync.</source>
+            <translation>%1 报告自身存活（incarnation %2）。两个节点同步时，该状态将覆盖此记录（%3，incarnation %4）。</translation>
         </message>
         <message>
-            <source>%1 says that it is alive. Once it hears the accusation, it refutes it with a higher incarnation.</source>
-            <translation>%1 称自己存活。一旦得知这一指控，它会以更高的 incarnation 反驳。</translation>
+            <source>%1 reports itself alive. It will refute this state with a higher incarnation once it receives the update.</source>
+            <translation>%1 报告自身存活。收到此状态后，它会以更高的 incarnation 反驳。</translation>
         </message>
         <message>
-            <source>Same incarnation, other metadata than most observers hold.</source>
-            <translation>incarnation 相同，但元数据与多数观察者所持的不同。</translation>
+            <source>The metadata differs from what most nodes report at the same incarnation.</source>
+            <translation>incarnation 相同，但元数据与多数节点报告的不同。</translation>
         </message>
         <message>
-            <source>This has changed since the answer before.</source>
-            <translation>自上一次应答以来已发生变化。</translation>
+            <source>This entry has changed since the previous poll.</source>
+            <translation>此记录自上次轮询以来已变化。</translation>
         </message>
         <message>
-            <source>All observers agree.</source>
-            <translation>所有观察者意见一致。</translation>
+            <source>All nodes agree.</source>
+            <translation>所有节点一致。</translation>
         </message>
         <message>
-            <source>Most observers hold the same.</source>
-            <translation>多数观察者所持相同。</translation>
+            <source>Most nodes report the same state.</source>
+            <translation>多数节点报告的状态相同。</translation>
         </message>
         <message>
-            <source>Most observers hold it %1.</source>
-            <translation>多数观察者认为它%1。</translation>
+            <source>Most nodes report this node as %1.</source>
+            <translation>多数节点报告此节点的状态为“%1”。</translation>
         </message>
         <message>
-            <source>%1, by its own word, %2</source>
-            <translation>%1（其自述），%2</translation>
+            <source>%1 at %2 (via gossip)</source>
+            <translation>%1，%2（经 gossip）</translation>
         </message>
         <message>
-            <source>%1, by its table, %2</source>
-            <translation>%1（见其成员表），%2</translation>
+            <source>%1 at %2 (via push/pull)</source>
+            <translation>%1，%2（经推拉同步）</translation>
         </message>
         <message>
-            <source>%1, sweeping</source>
-            <translation>%1，正在巡检</translation>
+            <source>%1/%2 responding</source>
+            <translation>%1/%2 有响应</translation>
         </message>
         <message>
-            <source>%1, swept in %2 s</source>
-            <translation>%1，巡检用时 %2 秒</translation>
+            <source>%1 · polling…</source>
+            <translation>%1 · 正在轮询…</translation>
+        </message>
+        <message>
+            <source>%1 · polled in %2 s</source>
+            <translation>%1 · 轮询用时 %2 秒</translation>
+        </message>
+        <message>
+            <source>Large lab (%1 nodes): showing only disputed nodes</source>
+            <translation>实验室较大（%1 个节点）：仅显示有争议的节点</translation>
+        </message>
+        <message numerus="yes">
+            <source>Live · %n observer(s)</source>
+            <translation>
+                <numerusform>实时 · %n 个观察者</numerusform>
+            </translation>
         </message>
         <message>
             <source>%1m</source>
@@ -7239,20 +7219,6 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <source>%1h</source>
             <translation>%1时</translation>
         </message>
-        <message>
-            <source>of %1 nodes only those that somebody doubts</source>
-            <translation>共 %1 个节点，只显示被怀疑的</translation>
-        </message>
-        <message numerus="yes">
-            <source>live, %n observer(s)</source>
-            <translation>
-                <numerusform>实时，%n 个观察者</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>%1 of %2 answer</source>
-            <translation>%2 个中有 %1 个应答</translation>
-        </message>
     </context>
     <context>
         <name>CellDetailsPanel</name>
@@ -7261,137 +7227,137 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>%1，%2前</translation>
         </message>
         <message>
-            <source>%1 about itself</source>
-            <translation>%1 看自己</translation>
+            <source>%1 (self-reported)</source>
+            <translation>%1（自身报告）</translation>
         </message>
         <message>
-            <source>%1 about %2</source>
-            <translation>%1 看 %2</translation>
+            <source>%2 as reported by %1</source>
+            <translation>%1 报告的 %2</translation>
         </message>
         <message>
             <source>Since</source>
             <translation>始于</translation>
         </message>
         <message>
-            <source>Answered</source>
-            <translation>应答于</translation>
+            <source>Last response</source>
+            <translation>最近响应</translation>
         </message>
         <message>
-            <source>Itself says</source>
-            <translation>它自称</translation>
+            <source>Self-reported</source>
+            <translation>自身报告</translation>
         </message>
         <message>
-            <source>Noticed first</source>
-            <translation>最先发现</translation>
+            <source>First report</source>
+            <translation>首次报告</translation>
         </message>
         <message>
-            <source>Accused by</source>
-            <translation>指控者</translation>
+            <source>Suspected by</source>
+            <translation>怀疑方</translation>
         </message>
         <message>
-            <source>Agree</source>
-            <translation>一致</translation>
+            <source>Agreement</source>
+            <translation>一致度</translation>
         </message>
         <message>
             <source>%1 of %2</source>
-            <translation>%2 个中 %1 个</translation>
+            <translation>%1/%2</translation>
         </message>
         <message>
-            <source>The chosen belief</source>
-            <translation>所选看法</translation>
+            <source>Partial</source>
+            <translation>不完整</translation>
         </message>
         <message>
-            <source>Cell</source>
-            <translation>单元格</translation>
+            <source>Cell details</source>
+            <translation>单元格详情</translation>
         </message>
         <message>
-            <source>Choose a cell to read who believes what of whom.</source>
-            <translation>选择一个单元格，查看谁如何看待谁。</translation>
+            <source>Details</source>
+            <translation>详情</translation>
         </message>
         <message>
-            <source>Show the node</source>
-            <translation>显示该节点</translation>
+            <source>Select a cell for details.</source>
+            <translation>选择单元格以查看详情。</translation>
         </message>
         <message>
-            <source>Show the observed node among the nodes</source>
-            <translation>在节点列表中显示被观察的节点</translation>
+            <source>Show node</source>
+            <translation>显示节点</translation>
         </message>
         <message>
-            <source>Key</source>
+            <source>Show the node on the Nodes page</source>
+            <translation>在“节点”页面中显示该节点</translation>
+        </message>
+        <message>
+            <source>Legend</source>
             <translation>图例</translation>
         </message>
         <message>
-            <source>alive, quiet on purpose</source>
-            <translation>存活（淡化显示）</translation>
+            <source>alive</source>
+            <translation>存活</translation>
         </message>
         <message>
-            <source>the observer itself</source>
-            <translation>观察者自身</translation>
+            <source>observer&apos;s own entry</source>
+            <translation>观察者自身的条目</translation>
         </message>
         <message>
             <source>not listed</source>
             <translation>未列出</translation>
         </message>
         <message>
-            <source>island: observers that agree</source>
-            <translation>孤岛：彼此一致的观察者</translation>
+            <source>missing from a partial response (*)</source>
+            <translation>未包含在不完整的响应中（*）</translation>
         </message>
         <message>
-            <source>missing from a partial answer (*)</source>
-            <translation>不完整应答中缺失（*）</translation>
+            <source>changed since the previous response</source>
+            <translation>自上次响应以来有变化</translation>
         </message>
         <message>
-            <source>changed since the answer before</source>
-            <translation>自上次应答以来有变化</translation>
-        </message>
-        <message>
-            <source>Partial</source>
-            <translation>不完整</translation>
+            <source>partition group</source>
+            <translation>分区中的一组节点</translation>
         </message>
     </context>
     <context>
         <name>MemberViewsMatrix</name>
         <message>
-            <source>%1 about %2: %3</source>
-            <translation>%1 看 %2：%3</translation>
+            <source>%2 as reported by %1: %3</source>
+            <translation>%1 报告的 %2：%3</translation>
         </message>
         <message>
-            <source>answer age, s</source>
-            <translation>应答距今（秒）</translation>
+            <source>Changed since the previous response</source>
+            <translation>自上次响应以来有变化</translation>
         </message>
         <message>
-            <source>changed between its last two answers</source>
-            <translation>在其最近两次应答之间有变化</translation>
-        </message>
-        <message>
-            <source>partial answer: %1</source>
-            <translation>不完整的应答：%1</translation>
+            <source>Partial response: %1</source>
+            <translation>响应不完整：%1</translation>
         </message>
         <message>
             <source>%1 %2/%3</source>
-            <comment>verdict, observers that agree, of all</comment>
+            <comment>verdict, agreeing observers, total observers</comment>
             <translation>%1 %2/%3</translation>
         </message>
         <message numerus="yes">
-            <source>Island %1: %n observer(s)</source>
+            <source>Group %1: %n node(s)</source>
             <translation>
-                <numerusform>孤岛 %1：%n 个观察者</numerusform>
+                <numerusform>第 %1 组：%n 个节点</numerusform>
             </translation>
         </message>
         <message>
-            <source>verdict</source>
+            <source>Verdict</source>
             <translation>判定</translation>
+        </message>
+        <message>
+            <source>Data age (s)</source>
+            <translation>数据距今（秒）</translation>
         </message>
     </context>
     <context>
         <name>MemberViewsPage</name>
         <message>
-            <source>Beliefs</source>
+            <source>Member views</source>
             <translation>成员视图</translation>
         </message>
         <message>
-            <source>Beliefs: rows are observed members, columns observers</source>
-            <translation>成员视图：每行是一个被观察的成员，每列是一个观察者</translation>
+            <source>Member views (rows are nodes, columns are observers)</source>
+            <translation>成员视图（行为节点，列为观察者）</translation>
         </message>
         <message>
             <source>State</source>
@@ -7406,36 +7372,36 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>元数据</translation>
         </message>
         <message>
-            <source>Show in the cells: %1</source>
-            <translation>单元格中显示：%1</translation>
+            <source>Cell content: %1</source>
+            <translation>单元格内容：%1</translation>
         </message>
         <message>
             <source>Disagreements only</source>
             <translation>仅显示分歧</translation>
         </message>
         <message>
-            <source>Sweep again</source>
-            <translation>再次巡检</translation>
+            <source>Refresh</source>
+            <translation>刷新</translation>
         </message>
         <message>
-            <source>Read the tables of all members again</source>
-            <translation>重新读取所有成员的成员表</translation>
+            <source>Poll all nodes again</source>
+            <translation>重新轮询所有节点</translation>
         </message>
         <message>
-            <source>Peek at all members</source>
-            <translation>用 Peek 读取所有成员</translation>
+            <source>Polling is not available in this session.</source>
+            <translation>当前会话无法轮询。</translation>
         </message>
         <message>
-            <source>No member has answered yet. Beliefs are read from the tables that members hold.</source>
-            <translation>尚无成员应答。成员视图读自各成员所持的成员表。</translation>
+            <source>Poll all nodes</source>
+            <translation>轮询所有节点</translation>
         </message>
         <message>
-            <source>Beliefs are read from the tables of all members. Connect with Peek or Tap to see them; a member of the cluster only knows its own.</source>
-            <translation>成员视图读自所有成员的成员表。请以 Peek 或 Tap 方式连接查看；集群成员只知道自己的看法。</translation>
+            <source>No nodes have responded yet. This page compares the member lists of all nodes.</source>
+            <translation>尚无节点响应。此页面用于比较所有节点的成员表。</translation>
         </message>
         <message>
-            <source>There is no session with a cluster that could be asked.</source>
-            <translation>没有可以询问的集群会话。</translation>
+            <source>This page compares the member lists of all nodes. Connect in Observe mode to fetch them. In Join mode, only the local node&apos;s member list is available.</source>
+            <translation>此页面用于比较所有节点的成员表。请以观察模式连接来获取这些成员表。加入模式下只有本地节点的成员表。</translation>
         </message>
     </context>
     <context>
@@ -7449,8 +7415,17 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>警告</translation>
         </message>
         <message>
-            <source>Note</source>
-            <translation>提示</translation>
+            <source>Info</source>
+            <translation>信息</translation>
+        </message>
+        <message>
+            <source>%1 (resolved): %2</source>
+            <translation>%1（已解决）：%2</translation>
+        </message>
+        <message>
+            <source>%1: %2</source>
+            <comment>severity, finding</comment>
+            <translation>%1：%2</translation>
         </message>
         <message>
             <source>Severity</source>
@@ -7464,231 +7439,126 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <source>Since</source>
             <translation>始于</translation>
         </message>
-        <message>
-            <source>Over, %1: %2</source>
-            <translation>已结束，%1：%2</translation>
-        </message>
-        <message>
-            <source>%1: %2</source>
-            <comment>severity, finding</comment>
-            <translation>%1：%2</translation>
-        </message>
     </context>
     <context>
         <name>FindingsPage</name>
         <message>
+            <source>%1, since %2, acknowledged</source>
+            <translation>%1，已确认，开始时间：%2</translation>
+        </message>
+        <message>
             <source>%1, since %2</source>
-            <translation>%1，自 %2</translation>
-        </message>
-        <message>
-            <source>Findings</source>
-            <translation>诊断</translation>
-        </message>
-        <message>
-            <source>Findings, the gravest first</source>
-            <translation>诊断，最严重的在前</translation>
-        </message>
-        <message>
-            <source>Nothing is amiss in what the members have said so far.</source>
-            <translation>就成员目前所述，未见异常。</translation>
+            <translation>%1，开始时间：%2</translation>
         </message>
         <message>
             <source>%1, from %2 to %3</source>
-            <translation>%1，%2 至 %3</translation>
+            <translation>%1，%2 – %3</translation>
         </message>
         <message>
-            <source>Over</source>
-            <translation>已结束</translation>
+            <source>Resolved</source>
+            <translation>已解决</translation>
+        </message>
+        <message>
+            <source>Updated %1 ago</source>
+            <translation>%1前更新</translation>
         </message>
         <message>
             <source>All</source>
             <translation>全部</translation>
         </message>
         <message>
-            <source>Now %1</source>
-            <translation>当前 %1</translation>
+            <source>Active (%1)</source>
+            <translation>未解决（%1）</translation>
         </message>
         <message>
-            <source>Over %1</source>
-            <translation>已结束 %1</translation>
+            <source>Resolved (%1)</source>
+            <translation>已解决（%1）</translation>
         </message>
         <message>
-            <source>Findings appear here as soon as members have answered.</source>
-            <translation>成员应答后，诊断结果会显示在这里。</translation>
+            <source>Findings will appear here after the first nodes respond.</source>
+            <translation>收到节点响应后，诊断将显示在此处。</translation>
         </message>
         <message>
-            <source>Nothing has come and gone since this session began.</source>
-            <translation>自本次会话开始以来，没有出现后又结束的诊断。</translation>
+            <source>No resolved findings in this session.</source>
+            <translation>本次会话中没有已解决的诊断。</translation>
         </message>
         <message>
-            <source>checked %1 ago</source>
-            <translation>%1前检查过</translation>
+            <source>No issues detected.</source>
+            <translation>未发现问题。</translation>
         </message>
         <message>
-            <source>%1, since %2, acknowledged</source>
-            <translation>%1，自 %2 起，已确认</translation>
+            <source>Findings</source>
+            <translation>诊断</translation>
+        </message>
+        <message>
+            <source>Findings, most severe first</source>
+            <translation>诊断（按严重程度排序）</translation>
         </message>
     </context>
     <context>
         <name>ConnectivityMatrix</name>
         <message>
-            <source>not asked yet</source>
-            <translation>尚未询问</translation>
+            <source>not measured</source>
+            <translation>未测量</translation>
         </message>
         <message>
-            <source>reaches it</source>
-            <translation>可到达</translation>
+            <source>not measured since the connection was lost</source>
+            <translation>连接中断后未再测量</translation>
         </message>
         <message>
-            <source>reaches it in %1</source>
-            <translation>%1 可到达</translation>
+            <source>no response from the source node</source>
+            <translation>源节点无响应</translation>
         </message>
         <message>
-            <source>does not reach it</source>
-            <translation>无法到达</translation>
+            <source>unreachable</source>
+            <translation>不可达</translation>
         </message>
         <message>
-            <source>gave us no answer</source>
-            <translation>没有应答我们</translation>
+            <source>reachable</source>
+            <translation>可达</translation>
+        </message>
+        <message>
+            <source>reachable (RTT %1)</source>
+            <translation>可达（RTT %1）</translation>
+        </message>
+        <message>
+            <source>%1, measured before one of the nodes went down</source>
+            <translation>%1，测量于其中一个节点下线之前</translation>
         </message>
         <message>
             <source>%1 to %2: %3</source>
             <translation>%1 到 %2：%3</translation>
         </message>
-        <message>
-            <source>%1, measured before one of them was gone</source>
-            <translation>%1（测量于其中一方消失之前）</translation>
-        </message>
-        <message>
-            <source>not measured since an outage</source>
-            <translation>自上次断网以来未再测量</translation>
-        </message>
     </context>
     <context>
         <name>ConnectivityPage</name>
         <message>
-            <source>%1: one way is cut</source>
-            <translation>%1：单向中断</translation>
+            <source>%1: one-way failure</source>
+            <translation>%1：单向不通</translation>
         </message>
         <message>
-            <source>%1: much slower than back</source>
-            <translation>%1：比反向慢得多</translation>
+            <source>%1: unreachable</source>
+            <translation>%1：不可达</translation>
+        </message>
+        <message>
+            <source>%1: asymmetric RTT</source>
+            <translation>%1：RTT 不对称</translation>
+        </message>
+        <message>
+            <source>A measurement is in progress.</source>
+            <translation>正在测量。</translation>
+        </message>
+        <message>
+            <source>Measuring connectivity between all nodes…</source>
+            <translation>正在测量所有节点之间的连通性…</translation>
+        </message>
+        <message>
+            <source>Connectivity has not been measured yet. Swimscope uses indirect probes to have each node ping every other node. Measuring does not change cluster membership.</source>
+            <translation>尚未测量连通性。Swimscope 通过间接探测让每个节点 ping 其他所有节点。测量不会改变集群的成员关系。</translation>
         </message>
         <message>
             <source>%1 of %2 pairs</source>
-            <translation>%2 对中 %1 对</translation>
-        </message>
-        <message>
-            <source>One-way and odd links (%1)</source>
-            <translation>单向与异常链路（%1）</translation>
-        </message>
-        <message>
-            <source>Choose a cell to read how one member reaches another.</source>
-            <translation>选择一个单元格，查看一个成员如何到达另一个。</translation>
-        </message>
-        <message>
-            <source>%1 to %2</source>
-            <translation>%1 到 %2</translation>
-        </message>
-        <message>
-            <source>%1 %2.</source>
-            <translation>%1 %2。</translation>
-        </message>
-        <message>
-            <source>There</source>
-            <translation>去程</translation>
-        </message>
-        <message>
-            <source>Back</source>
-            <translation>回程</translation>
-        </message>
-        <message>
-            <source>Measured</source>
-            <translation>测量于</translation>
-        </message>
-        <message>
-            <source>%1 ago, by borrowed ping</source>
-            <translation>%1前，由成员代为 ping</translation>
-        </message>
-        <message>
-            <source>Nack after</source>
-            <translation>否定应答用时</translation>
-        </message>
-        <message>
-            <source>Datagrams</source>
-            <translation>数据报</translation>
-        </message>
-        <message>
-            <source>arrive</source>
-            <translation>能送达</translation>
-        </message>
-        <message>
-            <source>do not arrive</source>
-            <translation>无法送达</translation>
-        </message>
-        <message>
-            <source>Links</source>
-            <translation>链路</translation>
-        </message>
-        <message>
-            <source>Links: the row asks, the column is asked</source>
-            <translation>链路：每行是询问方，每列是被询问方</translation>
-        </message>
-        <message>
-            <source>Row asks, column is asked. Members measure for us by indirect ping.</source>
-            <translation>每行是询问方，每列是被询问方。成员以间接探测代我们测量。</translation>
-        </message>
-        <message>
-            <source>Measure</source>
-            <translation>测量</translation>
-        </message>
-        <message>
-            <source>Ask every member to ping every other</source>
-            <translation>请每个成员 ping 其他每个成员</translation>
-        </message>
-        <message>
-            <source>Measure all links</source>
-            <translation>测量所有链路</translation>
-        </message>
-        <message>
-            <source>No link has been measured yet. Each member can be asked to ping each other one; nothing is announced to the cluster.</source>
-            <translation>尚未测量任何链路。可以请每个成员 ping 其他成员；不会向集群宣告任何内容。</translation>
-        </message>
-        <message>
-            <source>One-way and odd links</source>
-            <translation>单向与异常链路</translation>
-        </message>
-        <message>
-            <source>cannot reach</source>
-            <translation>无法到达</translation>
-        </message>
-        <message>
-            <source>Round trip in ms</source>
-            <translation>往返时延（毫秒）</translation>
-        </message>
-        <message>
-            <source>no answer</source>
-            <translation>无应答</translation>
-        </message>
-        <message>
-            <source>%1: %2.</source>
-            <translation>%1：%2。</translation>
-        </message>
-        <message>
-            <source>not measured</source>
-            <translation>未测量</translation>
-        </message>
-        <message>
-            <source>The links are being measured.</source>
-            <translation>正在测量链路。</translation>
-        </message>
-        <message>
-            <source>Measuring: each member is asked to ping each other one.</source>
-            <translation>正在测量：请每个成员 ping 其他每个成员。</translation>
-        </message>
-        <message>
-            <source>Not measured: %1.</source>
-            <translation>未测量：%1。</translation>
+            <translation>%1/%2 个节点对</translation>
         </message>
         <message>
             <source>Measuring: %1</source>
@@ -7696,55 +7566,148 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
         <message>
             <source>%1, %2 could not be measured</source>
-            <translation>%1，%2 对未能测量</translation>
-        </message>
-        <message>
-            <source>%1: cannot reach</source>
-            <translation>%1：无法到达</translation>
+            <translation>%1，%2 对无法测量</translation>
         </message>
         <message numerus="yes">
-            <source>%1; %n newer member(s) not asked yet</source>
+            <source>%1, %n new node(s) not measured</source>
             <translation>
-                <numerusform>%1；另有 %n 个新成员尚未询问</numerusform>
+                <numerusform>%1，%n 个新节点未测量</numerusform>
             </translation>
+        </message>
+        <message>
+            <source>Link problems (%1)</source>
+            <translation>异常链路（%1）</translation>
+        </message>
+        <message>
+            <source>Select a cell for details.</source>
+            <translation>选择单元格以查看详情。</translation>
+        </message>
+        <message>
+            <source>%1 to %2</source>
+            <translation>%1 到 %2</translation>
+        </message>
+        <message>
+            <source>Status: %1</source>
+            <translation>状态：%1</translation>
+        </message>
+        <message>
+            <source>Forward</source>
+            <translation>正向</translation>
+        </message>
+        <message>
+            <source>Reverse</source>
+            <translation>反向</translation>
+        </message>
+        <message>
+            <source>Measured</source>
+            <translation>测量时间</translation>
+        </message>
+        <message>
+            <source>%1 ago, via indirect probe</source>
+            <translation>%1前，通过间接探测</translation>
+        </message>
+        <message>
+            <source>Probe timeout</source>
+            <translation>探测超时</translation>
+        </message>
+        <message>
+            <source>UDP packets</source>
+            <translation>UDP 数据包</translation>
+        </message>
+        <message>
+            <source>delivered</source>
+            <translation>可送达</translation>
+        </message>
+        <message>
+            <source>not delivered</source>
+            <translation>无法送达</translation>
+        </message>
+        <message>
+            <source>Connectivity</source>
+            <translation>连通性</translation>
+        </message>
+        <message>
+            <source>Connectivity matrix (rows are sources, columns are targets)</source>
+            <translation>连通性矩阵（行为源节点，列为目标节点）</translation>
+        </message>
+        <message>
+            <source>Rows: source. Columns: target. Measured with indirect probes.</source>
+            <translation>行：源节点。列：目标节点。通过间接探测测量。</translation>
+        </message>
+        <message>
+            <source>Measure</source>
+            <translation>测量</translation>
+        </message>
+        <message>
+            <source>Measure connectivity between all nodes</source>
+            <translation>测量所有节点之间的连通性</translation>
+        </message>
+        <message>
+            <source>Measure connectivity</source>
+            <translation>测量连通性</translation>
+        </message>
+        <message>
+            <source>Link problems</source>
+            <translation>异常链路</translation>
+        </message>
+        <message>
+            <source>RTT (ms)</source>
+            <translation>RTT（毫秒）</translation>
+        </message>
+        <message>
+            <source>unreachable</source>
+            <translation>不可达</translation>
+        </message>
+        <message>
+            <source>no response</source>
+            <translation>无响应</translation>
+        </message>
+        <message>
+            <source>not measured</source>
+            <translation>未测量</translation>
         </message>
     </context>
     <context>
         <name>MatrixView</name>
         <message>
-            <source>%1 rows, %2 columns; arrows choose a cell</source>
-            <translation>%1 行，%2 列；方向键选择单元格</translation>
+            <source>%1 rows, %2 columns. Use the arrow keys to select a cell.</source>
+            <translation>%1 行，%2 列。使用方向键选择单元格。</translation>
         </message>
     </context>
     <context>
         <name>ReportedStateModel</name>
         <message>
-            <source>other metadata</source>
+            <source>stale</source>
+            <comment>reported before the node stopped responding</comment>
+            <translation>已过期</translation>
+        </message>
+        <message>
+            <source>metadata differs</source>
             <translation>元数据不同</translation>
         </message>
         <message>
-            <source>itself</source>
-            <translation>自身</translation>
+            <source>self-reported</source>
+            <translation>自身报告</translation>
         </message>
         <message>
-            <source>first hand</source>
-            <translation>第一手</translation>
+            <source>direct</source>
+            <translation>直接报告</translation>
         </message>
         <message>
-            <source>by gossip</source>
-            <translation>经 Gossip</translation>
+            <source>via gossip</source>
+            <translation>经 gossip</translation>
         </message>
         <message>
-            <source>by table</source>
-            <translation>据其表</translation>
+            <source>via push/pull</source>
+            <translation>经推拉同步</translation>
         </message>
         <message>
-            <source>passed on</source>
-            <translation>转述</translation>
+            <source>from a peer</source>
+            <translation>来自其他节点</translation>
         </message>
         <message>
-            <source>not heard yet</source>
-            <translation>尚未听说</translation>
+            <source>lagging</source>
+            <translation>滞后</translation>
         </message>
         <message>
             <source>%1 (%2)</source>
@@ -7757,149 +7720,102 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
         <message>
             <source>%1: %2 for %3</source>
-            <translation>%1：%2，已 %3</translation>
-        </message>
-        <message>
-            <source>, %1</source>
-            <translation>，%1</translation>
-        </message>
-        <message>
-            <source>Its table was read %1 ago</source>
-            <translation>其成员表于 %1前读取</translation>
+            <translation>%1：%2，已持续 %3</translation>
         </message>
         <message>
             <source>%1: %2</source>
             <translation>%1：%2</translation>
         </message>
         <message>
-            <source>earlier</source>
-            <comment>said before it stopped to answer</comment>
-            <translation>较早</translation>
+            <source>, %1</source>
+            <translation>，%1</translation>
+        </message>
+        <message>
+            <source>Member list polled %1 ago</source>
+            <translation>成员表于 %1前轮询</translation>
         </message>
     </context>
     <context>
         <name>ReportedStatesView</name>
         <message numerus="yes">
-            <source>%1 of %n observer(s) differ from most</source>
+            <source>%1 of %n node(s) disagree with the majority</source>
             <translation>
-                <numerusform>%n 个观察者中有 %1 个与多数不同</numerusform>
+                <numerusform>%1/%n 个节点与多数不一致</numerusform>
             </translation>
         </message>
         <message>
-            <source>all observers hold the same</source>
-            <translation>所有观察者看法相同</translation>
+            <source>All nodes agree</source>
+            <translation>所有节点一致</translation>
         </message>
         <message>
-            <source>Who says what</source>
-            <translation>各方说法</translation>
+            <source>Reported state</source>
+            <translation>报告的状态</translation>
         </message>
         <message>
-            <source>Show in Beliefs</source>
-            <translation>在成员视图中查看</translation>
+            <source>Member views</source>
+            <translation>成员视图</translation>
         </message>
         <message>
-            <source>Show this node in the Beliefs view</source>
-            <translation>在成员视图中显示此节点</translation>
+            <source>Show this node on the Member views page</source>
+            <translation>在“成员视图”页面中显示此节点</translation>
         </message>
         <message>
-            <source>What each observer says of the node</source>
-            <translation>每个观察者对该节点的说法</translation>
+            <source>State reported by each node</source>
+            <translation>各节点报告的状态</translation>
         </message>
         <message>
-            <source>Press a row to see it in the Beliefs view</source>
-            <translation>点击一行即可在成员视图中查看</translation>
+            <source>Click a row to show it on the Member views page</source>
+            <translation>点击一行可在“成员视图”页面中显示</translation>
         </message>
     </context>
     <context>
         <name>Confirmations</name>
         <message>
+            <source>this cluster</source>
+            <translation>此集群</translation>
+        </message>
+        <message>
             <source>Allow sending</source>
             <translation>允许发送</translation>
         </message>
         <message>
-            <source>%1 is production. Allow sending to it?</source>
-            <translation>%1 是生产集群。允许向其发送吗？</translation>
+            <source>Allow sending messages to the production cluster %1?</source>
+            <translation>是否允许向生产集群 %1 发送消息？</translation>
         </message>
         <message>
-            <source>What is sent cannot be taken back. It stays allowed until this session ends.</source>
-            <translation>已发送的内容无法收回。此许可保持到本次会话结束。</translation>
+            <source>Sent messages cannot be recalled. Sending stays allowed until you disconnect.</source>
+            <translation>消息发出后无法撤回。断开连接前将一直允许发送。</translation>
         </message>
         <message>
-            <source>Send to everyone</source>
-            <translation>发送给所有节点</translation>
-        </message>
-        <message numerus="yes">
-            <source>Send this message to %n node(s) of %1?</source>
-            <translation>
-                <numerusform>将此消息发送给 %1 的 %n 个节点吗？</numerusform>
-            </translation>
+            <source>All nodes will add this host to their member lists, probe it and detect when it leaves. Data collected so far is kept.</source>
+            <translation>所有节点都会将本机加入成员表、对其进行探测，并在其离开时检测到。已收集的数据会保留。</translation>
         </message>
         <message>
-            <source>Send</source>
-            <translation>发送</translation>
-        </message>
-        <message>
-            <source>Join the cluster</source>
+            <source>Join cluster</source>
             <translation>加入集群</translation>
         </message>
         <message>
-            <source>Join %1 as a member?</source>
-            <translation>以成员身份加入 %1？</translation>
-        </message>
-        <message>
-            <source>All members then list and probe this computer, and notice when it goes. Nothing that was read is lost.</source>
-            <translation>之后所有成员都会列出并探测本机，并察觉它的离开。已读取的内容不会丢失。</translation>
+            <source>Join %1 as a cluster member?</source>
+            <translation>是否以集群成员身份加入 %1？</translation>
         </message>
         <message>
             <source>Join</source>
             <translation>加入</translation>
         </message>
         <message>
-            <source>Start page</source>
-            <translation>起始页</translation>
+            <source>Connect without key</source>
+            <translation>不使用密钥连接</translation>
         </message>
         <message>
-            <source>End the session with %1?</source>
-            <translation>结束与 %1 的会话？</translation>
+            <source>Connect to %1 without an encryption key?</source>
+            <translation>是否不使用加密密钥连接 %1？</translation>
         </message>
         <message>
-            <source>The others see this computer leave, not fail.</source>
-            <translation>其他成员会看到本机离开，而不是失效。</translation>
+            <source>This connection previously used encryption. Without the key, traffic is sent in plaintext and nodes that require encryption will not respond.</source>
+            <translation>此连接之前使用了加密。没有密钥时，流量将以明文发送，要求加密的节点不会响应。</translation>
         </message>
         <message>
-            <source>What is shown now is gone then.</source>
-            <translation>当前显示的内容随后会消失。</translation>
-        </message>
-        <message>
-            <source>End the session</source>
-            <translation>结束会话</translation>
-        </message>
-        <message>
-            <source>Agents pass it on until every one has it. It cannot be taken back.</source>
-            <translation>各 agent 会继续转发，直到全部收到。发出后无法撤回。</translation>
-        </message>
-        <message>
-            <source>Measure links</source>
-            <translation>测量链路</translation>
-        </message>
-        <message numerus="yes">
-            <source>Send %n datagram(s) to the members of %1?</source>
-            <translation>
-                <numerusform>向 %1 的成员发送 %n 个数据报？</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>This session only reads so far. Each of %n member(s) is pinged, and asked to ping each other one. Nothing is announced. You are not asked again in this session.</source>
-            <translation>
-                <numerusform>本会话目前只读取。将 ping %n 个成员，并请每个成员 ping 其他各成员。不宣告任何内容。本会话中不再询问。</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Measure</source>
-            <translation>测量</translation>
-        </message>
-        <message>
-            <source>Join as a server</source>
+            <source>Join as server</source>
             <translation>以服务器身份加入</translation>
         </message>
         <message>
@@ -7907,28 +7823,70 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>以标签 role=%1 加入？</translation>
         </message>
         <message>
-            <source>The others then take this computer for one of their servers: they may count it as a voter and send it their clients.</source>
-            <translation>其他成员会把本机当作它们的服务器：可能把它算作投票者，并把客户端引向它。</translation>
+            <source>Other nodes will treat this host as a server. They may count it as a voter and route client requests to it.</source>
+            <translation>其他节点会将本机视为服务器，可能将其计为投票者，并将客户端请求路由到本机。</translation>
         </message>
         <message>
-            <source>this cluster</source>
-            <translation>这个集群</translation>
+            <source>Return to start page</source>
+            <translation>返回起始页</translation>
         </message>
         <message>
-            <source>Connect without a key</source>
-            <translation>不使用密钥连接</translation>
+            <source>Disconnect from %1?</source>
+            <translation>是否断开与 %1 的连接？</translation>
         </message>
         <message>
-            <source>Connect to %1 without its key?</source>
-            <translation>不使用密钥连接 %1？</translation>
+            <source>The local node will leave the cluster gracefully.</source>
+            <translation>本地节点将正常离开集群。</translation>
         </message>
         <message>
-            <source>This connection was encrypted. Without the key everybody on the way can read what is sent, and members that encrypt do not answer.</source>
-            <translation>此连接原本是加密的。没有密钥，途中任何人都能读到发送的内容，而使用加密的成员不会应答。</translation>
+            <source>The data from this session will be discarded.</source>
+            <translation>本次会话的数据将被丢弃。</translation>
+        </message>
+        <message>
+            <source>Disconnect</source>
+            <translation>断开连接</translation>
+        </message>
+        <message>
+            <source>Broadcast message</source>
+            <translation>广播消息</translation>
+        </message>
+        <message numerus="yes">
+            <source>Send this message to %n node(s) in %1?</source>
+            <translation>
+                <numerusform>是否将此消息发送给 %1 中的 %n 个节点？</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Agents gossip the message to the entire cluster. It cannot be recalled.</source>
+            <translation>agent 会通过 gossip 将消息传播到整个集群。消息无法撤回。</translation>
         </message>
         <message>
             <source>Gossip may reach only some of the nodes, because memberlist does not forward user messages. The message cannot be recalled.</source>
             <translation>memberlist 不会转发用户消息，因此 gossip 可能只到达部分节点。消息无法撤回。</translation>
+        </message>
+        <message>
+            <source>Send</source>
+            <translation>发送</translation>
+        </message>
+        <message>
+            <source>Measure connectivity</source>
+            <translation>测量连通性</translation>
+        </message>
+        <message numerus="yes">
+            <source>Send %n UDP packet(s) to the nodes in %1?</source>
+            <translation>
+                <numerusform>是否向 %1 中的节点发送 %n 个 UDP 数据包？</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>This session is in Observe (TCP only) mode. Swimscope will ping %n node(s) and request indirect probes between all pairs, without joining the cluster. This confirmation is shown once per session.</source>
+            <translation>
+                <numerusform>当前会话处于“观察（仅 TCP）”模式。Swimscope 将 ping %n 个节点，并请求每对节点之间进行间接探测，但不会加入集群。每次会话只需确认一次。</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Measure</source>
+            <translation>测量</translation>
         </message>
     </context>
     <context>
@@ -7938,46 +7896,46 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>取消</translation>
         </message>
         <message>
-            <source>Type %1 to go on</source>
-            <translation>输入 %1 以继续</translation>
+            <source>Type %1 to confirm</source>
+            <translation>输入“%1”以确认</translation>
         </message>
     </context>
     <context>
         <name>ConnectionDoctor</name>
         <message>
-            <source>There is no address to test</source>
-            <translation>没有可测试的地址</translation>
+            <source>Enter at least one seed address to test</source>
+            <translation>请至少输入一个要测试的种子地址</translation>
         </message>
     </context>
     <context>
         <name>ModeSelector</name>
         <message>
-            <source>Contact</source>
-            <translation>接入方式</translation>
+            <source>Mode</source>
+            <translation>模式</translation>
         </message>
         <message>
-            <source>Peek</source>
-            <translation>Peek</translation>
+            <source>Observe</source>
+            <translation>观察</translation>
         </message>
         <message>
-            <source>Tap</source>
-            <translation>Tap</translation>
+            <source>Polls and pings the nodes. Swimscope does not appear in the member list.</source>
+            <translation>轮询并 ping 各节点。Swimscope 不会出现在成员表中。</translation>
         </message>
         <message>
             <source>Join</source>
             <translation>Join</translation>
         </message>
         <message>
-            <source>A full member. They see: a node that comes, is probed, and goes.</source>
-            <translation>成为正式成员。对方看到：一个加入、被探测、再离开的节点。</translation>
+            <source>Joins the cluster as a node that can send messages. Swimscope appears in the member list, and other nodes probe it.</source>
+            <translation>作为节点加入集群，可以发送消息。Swimscope 会出现在成员表中，并被其他节点探测。</translation>
         </message>
         <message>
-            <source>Reads tables, pings who does not answer. They see: lines in debug logs.</source>
-            <translation>读取成员表，ping 没有应答的成员。对方看到：调试日志中的几行。</translation>
+            <source>TCP only</source>
+            <translation>仅 TCP</translation>
         </message>
         <message>
-            <source>Peek, and gentle pings to all. They see: pings, each using up a little gossip.</source>
-            <translation>Peek 加上对所有成员的轻量 ping。对方看到：ping，每次会用掉少许 Gossip。</translation>
+            <source>Ping only the nodes that fail a poll. RTT is not measured.</source>
+            <translation>只 ping 轮询失败的节点，不测量 RTT。</translation>
         </message>
     </context>
     <context>
@@ -7987,11 +7945,11 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>重试</translation>
         </message>
         <message>
-            <source>Tries the contact again now</source>
-            <translation>立即重新尝试连接</translation>
+            <source>Retry the connection now</source>
+            <translation>立即重试连接</translation>
         </message>
         <message>
-            <source>Examining…</source>
+            <source>Diagnosing…</source>
             <translation>正在诊断…</translation>
         </message>
         <message>
@@ -7999,11 +7957,11 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>诊断</translation>
         </message>
         <message>
-            <source>An examination is under way</source>
-            <translation>诊断正在进行</translation>
+            <source>A diagnosis is in progress</source>
+            <translation>正在诊断</translation>
         </message>
         <message>
-            <source>Examines the contact again</source>
+            <source>Diagnose the connection again</source>
             <translation>重新诊断此连接</translation>
         </message>
         <message>
@@ -8011,24 +7969,28 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>连接…</translation>
         </message>
         <message>
-            <source>Opens the connection, to change or replace it</source>
-            <translation>打开连接设置，以便更改或替换</translation>
+            <source>Edit the connection settings or connect to another cluster</source>
+            <translation>编辑连接设置或连接到其他集群</translation>
         </message>
         <message>
             <source>Dismiss</source>
-            <translation>忽略</translation>
+            <translation>关闭</translation>
         </message>
         <message>
-            <source>Dismiss this failure</source>
-            <translation>忽略此故障</translation>
+            <source>Dismiss this error</source>
+            <translation>关闭此错误提示</translation>
         </message>
         <message>
-            <source>Failed contact</source>
-            <translation>连接失败</translation>
+            <source>Connection error</source>
+            <translation>连接错误</translation>
         </message>
     </context>
     <context>
         <name>ProfileList</name>
+        <message>
+            <source>New connection</source>
+            <translation>新建连接</translation>
+        </message>
         <message>
             <source>%1, production</source>
             <translation>%1，生产环境</translation>
@@ -8039,27 +8001,23 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
         <message>
             <source>Profiles</source>
-            <translation>配置</translation>
+            <translation>连接配置</translation>
         </message>
         <message>
-            <source>None yet. Save keeps a connection under a name.</source>
-            <translation>还没有。“保存”可将连接以名称保留。</translation>
+            <source>No saved profiles. Click Save to create one.</source>
+            <translation>暂无连接配置。点击“保存”即可创建。</translation>
         </message>
         <message>
-            <source>Choose a profile first</source>
-            <translation>请先选择一个配置</translation>
+            <source>Select a profile first</source>
+            <translation>请先选择连接配置</translation>
         </message>
         <message>
-            <source>New connection</source>
-            <translation>新建连接</translation>
+            <source>Duplicate profile (without keys)</source>
+            <translation>复制连接配置（不含密钥）</translation>
         </message>
         <message>
-            <source>Copy the profile, without its keys</source>
-            <translation>复制配置（不含密钥）</translation>
-        </message>
-        <message>
-            <source>Delete the profile…</source>
-            <translation>删除配置…</translation>
+            <source>Delete profile…</source>
+            <translation>删除连接配置…</translation>
         </message>
         <message>
             <source>Import…</source>
@@ -8071,11 +8029,11 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
         <message>
             <source>Import a profile from a file</source>
-            <translation>从文件导入配置</translation>
+            <translation>从文件导入连接配置</translation>
         </message>
         <message>
-            <source>Export the profile to a file, without its keys</source>
-            <translation>将配置导出到文件（不含密钥）</translation>
+            <source>Export the profile to a file (without keys)</source>
+            <translation>将连接配置导出到文件（不含密钥）</translation>
         </message>
     </context>
     <context>
@@ -8093,23 +8051,23 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>%1 小时前</translation>
         </message>
         <message>
-            <source>Peek</source>
-            <translation>Peek</translation>
+            <source>Observe (TCP only)</source>
+            <translation>观察（仅 TCP）</translation>
         </message>
         <message>
-            <source>Tap</source>
-            <translation>Tap</translation>
+            <source>Observe</source>
+            <translation>观察</translation>
         </message>
         <message>
             <source>Join</source>
-            <translation>Join</translation>
+            <translation>加入</translation>
         </message>
     </context>
     <context>
         <name>DiagnosisPanel</name>
         <message>
-            <source>Seen</source>
-            <translation>所见</translation>
+            <source>Evidence</source>
+            <translation>证据</translation>
         </message>
         <message>
             <source>Bytes</source>
@@ -8124,22 +8082,22 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>显示证据</translation>
         </message>
         <message>
-            <source>What was done and what came back</source>
-            <translation>做了什么，收到什么</translation>
+            <source>Requests and responses</source>
+            <translation>请求与响应</translation>
         </message>
         <message>
-            <source>The bytes that decided</source>
-            <translation>起决定作用的字节</translation>
+            <source>Raw response bytes</source>
+            <translation>响应的原始字节</translation>
         </message>
         <message>
-            <source>Verdict</source>
-            <translation>诊断结论</translation>
+            <source>Diagnosis</source>
+            <translation>诊断结果</translation>
         </message>
     </context>
     <context>
         <name>LabPage</name>
         <message>
-            <source>everybody</source>
+            <source>All nodes</source>
             <translation>所有节点</translation>
         </message>
         <message>
@@ -8159,141 +8117,155 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>对比</translation>
         </message>
         <message>
-            <source>Seen by</source>
-            <translation>观察视角</translation>
-        </message>
-        <message>
-            <source>Whose beliefs are shown</source>
-            <translation>显示谁的看法</translation>
-        </message>
-        <message>
-            <source>What is selected, and why</source>
-            <translation>所选对象及原因</translation>
-        </message>
-        <message>
-            <source>The lab has ended; this is the last picture of it.</source>
-            <translation>实验已结束；这是它最后的画面。</translation>
-        </message>
-        <message>
             <source>Dissemination</source>
             <translation>消息传播</translation>
+        </message>
+        <message>
+            <source>View from</source>
+            <translation>视角</translation>
+        </message>
+        <message>
+            <source>The lab has ended. Showing its final state.</source>
+            <translation>实验已结束。当前显示的是最终状态。</translation>
+        </message>
+        <message>
+            <source>Viewpoint node</source>
+            <translation>视角节点</translation>
+        </message>
+        <message>
+            <source>Details panel</source>
+            <translation>详情面板</translation>
         </message>
     </context>
     <context>
         <name>Mapping</name>
         <message>
-            <source>“%1” is no timing; there are lan, wan and local</source>
-            <translation>“%1”不是时间参数；可用的有 lan、wan 和 local</translation>
+            <source>Invalid timing preset “%1”: expected lan, wan or local</source>
+            <translation>时间参数预设“%1”无效：应为 lan、wan 或 local</translation>
         </message>
     </context>
     <context>
         <name>LabController</name>
         <message>
-            <source>Not opened</source>
-            <translation>未能打开</translation>
+            <source>Cannot open lab</source>
+            <translation>无法打开实验室</translation>
         </message>
         <message>
             <source>%1: %2</source>
             <translation>%1：%2</translation>
         </message>
         <message>
-            <source>Open a lab run or script</source>
-            <translation>打开实验室运行或脚本</translation>
-        </message>
-        <message>
-            <source>Save the run</source>
-            <translation>保存运行</translation>
-        </message>
-        <message>
-            <source>lab</source>
-            <translation>实验室</translation>
-        </message>
-        <message>
-            <source>Lab runs (*.run)</source>
-            <translation>实验室运行 (*.run)</translation>
-        </message>
-        <message>
-            <source>The run is saved in %1</source>
-            <translation>运行已保存到 %1</translation>
-        </message>
-        <message>
-            <source>Not saved</source>
-            <translation>未能保存</translation>
-        </message>
-        <message>
-            <source>%1 cannot be written: %2</source>
-            <translation>无法写入 %1：%2</translation>
-        </message>
-        <message>
-            <source>Export this view</source>
-            <translation>导出此视图</translation>
-        </message>
-        <message>
-            <source>Pictures (*.png *.svg)</source>
-            <translation>图片 (*.png *.svg)</translation>
-        </message>
-        <message>
-            <source>The picture is saved in %1</source>
-            <translation>图片已保存到 %1</translation>
-        </message>
-        <message>
-            <source>Export the counters</source>
-            <translation>导出计数器</translation>
-        </message>
-        <message>
-            <source>Tables (*.csv)</source>
-            <translation>表格 (*.csv)</translation>
-        </message>
-        <message>
-            <source>The counters are saved in %1</source>
-            <translation>计数器已保存到 %1</translation>
-        </message>
-        <message>
-            <source>lesson</source>
-            <translation>课程</translation>
-        </message>
-        <message>
-            <source>Copy this lesson</source>
-            <translation>复制本课</translation>
-        </message>
-        <message>
-            <source>Lessons (*.demo)</source>
-            <translation>课程 (*.demo)</translation>
-        </message>
-        <message>
-            <source>The lesson is a text file in %1</source>
-            <translation>课程是一个文本文件，位于 %1</translation>
-        </message>
-        <message>
-            <source>Your own lessons are kept in %1</source>
-            <translation>您自己的课程保存在 %1</translation>
+            <source>Open lab run or script</source>
+            <translation>打开实验室运行记录或脚本</translation>
         </message>
         <message>
             <source>Lab runs and scripts (*.run *.demo)</source>
-            <translation>实验室运行与脚本 (*.run *.demo)</translation>
+            <translation>实验室运行记录和脚本 (*.run *.demo)</translation>
         </message>
         <message>
             <source>All files (*)</source>
             <translation>所有文件 (*)</translation>
         </message>
         <message>
+            <source>lab</source>
+            <translation>实验室</translation>
+        </message>
+        <message>
+            <source>Cannot save file</source>
+            <translation>无法保存文件</translation>
+        </message>
+        <message>
+            <source>Cannot write %1: %2</source>
+            <translation>无法写入 %1：%2</translation>
+        </message>
+        <message>
+            <source>Save lab run</source>
+            <translation>保存实验室运行记录</translation>
+        </message>
+        <message>
+            <source>Lab runs (*.run)</source>
+            <translation>实验室运行记录 (*.run)</translation>
+        </message>
+        <message>
+            <source>Lab run saved to %1</source>
+            <translation>运行记录已保存到 %1</translation>
+        </message>
+        <message>
+            <source>lesson</source>
+            <translation>课程</translation>
+        </message>
+        <message>
+            <source>Save lesson copy</source>
+            <translation>保存课程副本</translation>
+        </message>
+        <message>
+            <source>Lessons (*.demo)</source>
+            <translation>课程 (*.demo)</translation>
+        </message>
+        <message>
+            <source>Lesson saved to %1</source>
+            <translation>课程已保存到 %1</translation>
+        </message>
+        <message>
+            <source>Custom lessons folder: %1</source>
+            <translation>自定义课程文件夹：%1</translation>
+        </message>
+        <message>
+            <source>Export as image</source>
+            <translation>导出为图片</translation>
+        </message>
+        <message>
+            <source>Images (*.png *.svg)</source>
+            <translation>图片 (*.png *.svg)</translation>
+        </message>
+        <message>
+            <source>Image saved to %1</source>
+            <translation>图片已保存到 %1</translation>
+        </message>
+        <message>
+            <source>Export lab counters</source>
+            <translation>导出实验室计数器</translation>
+        </message>
+        <message>
             <source>counters</source>
             <translation>计数器</translation>
+        </message>
+        <message>
+            <source>CSV files (*.csv)</source>
+            <translation>CSV 文件 (*.csv)</translation>
+        </message>
+        <message>
+            <source>Counters exported to %1</source>
+            <translation>计数器已导出到 %1</translation>
         </message>
     </context>
     <context>
         <name>FaultMenu</name>
         <message>
-            <source>Heal everything</source>
+            <source>Heal all</source>
             <translation>全部恢复</translation>
         </message>
         <message>
-            <source>Add a node</source>
+            <source>Add node</source>
             <translation>添加节点</translation>
+        </message>
+        <message>
+            <source>Available only in a simulation, not in a live lab.</source>
+            <translation>仅在模拟中可用，实时实验室不支持。</translation>
+        </message>
+        <message>
+            <source>The lab has ended.</source>
+            <translation>实验已结束。</translation>
         </message>
         <message>
             <source>No node selected</source>
             <translation>未选择节点</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n node(s)</source>
+            <translation>
+                <numerusform>%n 个节点</numerusform>
+            </translation>
         </message>
         <message>
             <source>Kill</source>
@@ -8312,178 +8284,68 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>重启</translation>
         </message>
         <message>
-            <source>Restart at a new address</source>
-            <translation>换地址重启</translation>
+            <source>Restart with new address</source>
+            <translation>以新地址重启</translation>
         </message>
         <message>
-            <source>Leave</source>
-            <translation>离开</translation>
+            <source>Leave gracefully</source>
+            <translation>正常离开</translation>
         </message>
         <message>
-            <source>Slow</source>
-            <translation>变慢</translation>
+            <source>Slow down</source>
+            <translation>减速</translation>
         </message>
         <message>
-            <source>500 ms late</source>
+            <source>Delay by 500 ms</source>
             <translation>延迟 500 毫秒</translation>
         </message>
         <message>
-            <source>1 s late</source>
+            <source>Delay by 1 s</source>
             <translation>延迟 1 秒</translation>
         </message>
         <message>
-            <source>3 s late</source>
+            <source>Delay by 3 s</source>
             <translation>延迟 3 秒</translation>
         </message>
         <message>
-            <source>At full speed again</source>
+            <source>Restore normal speed</source>
             <translation>恢复正常速度</translation>
         </message>
         <message>
-            <source>Select a node first.</source>
-            <translation>请先选择一个节点。</translation>
-        </message>
-        <message>
-            <source>Choose a node at &quot;Seen by&quot; first.</source>
-            <translation>请先在“观察视角”处选择一个节点。</translation>
-        </message>
-        <message>
-            <source>It is the viewpoint itself.</source>
-            <translation>它本身就是视角节点。</translation>
-        </message>
-        <message>
-            <source>Cut</source>
-            <translation>切断</translation>
-        </message>
-        <message>
-            <source>From the viewpoint</source>
-            <translation>与视角节点之间</translation>
-        </message>
-        <message>
-            <source>One way in: it hears nothing of the viewpoint</source>
-            <translation>只断进入方向：它收不到视角节点的消息</translation>
-        </message>
-        <message>
-            <source>One way out: the viewpoint hears nothing of it</source>
-            <translation>只断外出方向：视角节点收不到它的消息</translation>
-        </message>
-        <message>
-            <source>Between %1 and %2</source>
-            <translation>%1 与 %2 之间</translation>
-        </message>
-        <message>
-            <source>From all others</source>
-            <translation>与所有其他节点之间</translation>
-        </message>
-        <message>
-            <source>Mend</source>
-            <translation>接通</translation>
-        </message>
-        <message>
-            <source>To the viewpoint</source>
-            <translation>与视角节点之间</translation>
-        </message>
-        <message>
-            <source>There is no rest.</source>
-            <translation>没有其余节点。</translation>
-        </message>
-        <message>
-            <source>None</source>
-            <translation>无</translation>
-        </message>
-        <message>
-            <source>%1 %</source>
-            <translation>%1 %</translation>
-        </message>
-        <message>
-            <source>Loss everywhere</source>
-            <translation>全网丢包</translation>
-        </message>
-        <message>
-            <source>Loss</source>
-            <translation>丢包</translation>
-        </message>
-        <message>
-            <source>Latency everywhere</source>
-            <translation>全网延迟</translation>
-        </message>
-        <message>
-            <source>Latency</source>
-            <translation>延迟</translation>
-        </message>
-        <message>
-            <source>%1 ms</source>
-            <translation>%1 毫秒</translation>
-        </message>
-        <message>
-            <source>Duplicates everywhere</source>
-            <translation>全网重复</translation>
-        </message>
-        <message>
-            <source>Duplicates</source>
-            <translation>重复</translation>
-        </message>
-        <message>
-            <source>Reordering everywhere</source>
-            <translation>全网乱序</translation>
-        </message>
-        <message>
-            <source>Reordering</source>
-            <translation>乱序</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n node(s)</source>
-            <translation>
-                <numerusform>%n 个节点</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>End the partition</source>
-            <translation>结束网络分区</translation>
-        </message>
-        <message>
-            <source>Partition the selected from the rest</source>
-            <translation>将所选节点与其余节点分区</translation>
-        </message>
-        <message>
-            <source>The lab has ended.</source>
-            <translation>实验已结束。</translation>
-        </message>
-        <message>
-            <source>Fail in part</source>
+            <source>Partial failure</source>
             <translation>部分故障</translation>
         </message>
         <message>
-            <source>Hangs for 4 s, again and again</source>
-            <translation>反复卡住 4 秒</translation>
+            <source>Stall repeatedly for 4 s</source>
+            <translation>反复停顿，每次 4 秒</translation>
         </message>
         <message>
-            <source>Out of file handles: no TCP</source>
-            <translation>文件句柄耗尽：TCP 不可用</translation>
+            <source>Exhaust file descriptors (no TCP)</source>
+            <translation>耗尽文件描述符（TCP 不可用）</translation>
         </message>
         <message>
-            <source>A callback never returns: only TCP pings work</source>
-            <translation>回调函数不返回：只有 TCP ping 有应答</translation>
+            <source>Block a callback (only TCP pings work)</source>
+            <translation>阻塞回调（仅 TCP ping 可用）</translation>
         </message>
         <message>
-            <source>All works again</source>
-            <translation>全部恢复正常</translation>
-        </message>
-        <message>
-            <source>Let %1 join %2</source>
-            <translation>让 %1 对 %2 执行 join</translation>
-        </message>
-        <message>
-            <source>Let one join the other</source>
-            <translation>让一个对另一个执行 join</translation>
+            <source>Clear partial failures</source>
+            <translation>清除部分故障</translation>
         </message>
         <message>
             <source>Select two nodes first.</source>
             <translation>请先选择两个节点。</translation>
         </message>
         <message>
-            <source>Firewall everywhere</source>
-            <translation>所有链路的防火墙</translation>
+            <source>Join %1 to %2</source>
+            <translation>让 %1 加入 %2</translation>
+        </message>
+        <message>
+            <source>Join one node to another</source>
+            <translation>让一个节点加入另一个节点</translation>
+        </message>
+        <message>
+            <source>Firewall (all links)</source>
+            <translation>防火墙（所有链路）</translation>
         </message>
         <message>
             <source>Firewall</source>
@@ -8498,12 +8360,104 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>阻止 TCP</translation>
         </message>
         <message>
-            <source>Let everything through</source>
+            <source>Allow all traffic</source>
             <translation>全部放行</translation>
         </message>
         <message>
-            <source>Only a simulation can do this: here are real programs on real sockets.</source>
-            <translation>只有模拟中才能这样做：这里是真实程序，使用真实套接字。</translation>
+            <source>Select a node first.</source>
+            <translation>请先选择一个节点。</translation>
+        </message>
+        <message>
+            <source>Choose a node in &quot;View from&quot; first.</source>
+            <translation>请先在“视角”中选择一个节点。</translation>
+        </message>
+        <message>
+            <source>Select a node other than the viewpoint.</source>
+            <translation>请选择视角节点以外的节点。</translation>
+        </message>
+        <message>
+            <source>Cut link</source>
+            <translation>切断链路</translation>
+        </message>
+        <message>
+            <source>To and from the viewpoint</source>
+            <translation>与视角节点之间（双向）</translation>
+        </message>
+        <message>
+            <source>Inbound only (from the viewpoint)</source>
+            <translation>仅入站（来自视角节点）</translation>
+        </message>
+        <message>
+            <source>Outbound only (to the viewpoint)</source>
+            <translation>仅出站（发往视角节点）</translation>
+        </message>
+        <message>
+            <source>Between %1 and %2</source>
+            <translation>%1 与 %2 之间</translation>
+        </message>
+        <message>
+            <source>To and from all other nodes</source>
+            <translation>与所有其他节点之间（双向）</translation>
+        </message>
+        <message>
+            <source>Restore link</source>
+            <translation>恢复链路</translation>
+        </message>
+        <message>
+            <source>Remove partition</source>
+            <translation>解除网络分区</translation>
+        </message>
+        <message>
+            <source>Partition selected nodes</source>
+            <translation>将所选节点与其余节点分区</translation>
+        </message>
+        <message>
+            <source>Leave at least one node unselected.</source>
+            <translation>请至少保留一个未选中的节点。</translation>
+        </message>
+        <message>
+            <source>None</source>
+            <translation>无</translation>
+        </message>
+        <message>
+            <source>%1%</source>
+            <translation>%1%</translation>
+        </message>
+        <message>
+            <source>Packet loss (all links)</source>
+            <translation>丢包（所有链路）</translation>
+        </message>
+        <message>
+            <source>Packet loss</source>
+            <translation>丢包</translation>
+        </message>
+        <message>
+            <source>Latency (all links)</source>
+            <translation>延迟（所有链路）</translation>
+        </message>
+        <message>
+            <source>Latency</source>
+            <translation>延迟</translation>
+        </message>
+        <message>
+            <source>%1 ms</source>
+            <translation>%1 毫秒</translation>
+        </message>
+        <message>
+            <source>Duplication (all links)</source>
+            <translation>重复（所有链路）</translation>
+        </message>
+        <message>
+            <source>Duplication</source>
+            <translation>重复</translation>
+        </message>
+        <message>
+            <source>Reordering (all links)</source>
+            <translation>乱序（所有链路）</translation>
+        </message>
+        <message>
+            <source>Reordering</source>
+            <translation>乱序</translation>
         </message>
     </context>
     <context>
@@ -8513,11 +8467,15 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>请先选择一个节点。</translation>
         </message>
         <message>
-            <source>%1 is somebody else&apos;s program: it can be cut off, but not stopped.</source>
-            <translation>%1 是外部程序：可以切断，但不能停止。</translation>
+            <source>The lab has ended.</source>
+            <translation>实验已结束。</translation>
         </message>
         <message>
-            <source>%1 does not run.</source>
+            <source>%1 is an external node. You can cut its links, but you cannot control its process.</source>
+            <translation>%1 是外部节点。可以切断其链路，但无法控制其进程。</translation>
+        </message>
+        <message>
+            <source>%1 is not running.</source>
             <translation>%1 未在运行。</translation>
         </message>
         <message>
@@ -8527,10 +8485,6 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         <message>
             <source>%1 is paused.</source>
             <translation>%1 已暂停。</translation>
-        </message>
-        <message>
-            <source>The lab has ended.</source>
-            <translation>实验已结束。</translation>
         </message>
     </context>
     <context>
@@ -8542,7 +8496,19 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             </translation>
         </message>
         <message>
-            <source>%1, the present one</source>
+            <source>main</source>
+            <translation>主线</translation>
+        </message>
+        <message>
+            <source>%1 at %2 s</source>
+            <translation>%1（%2 秒）</translation>
+        </message>
+        <message>
+            <source>Undone: %1 at %2 s</source>
+            <translation>已撤销：%1（%2 秒）</translation>
+        </message>
+        <message>
+            <source>%1 (current branch)</source>
             <translation>%1（当前分支）</translation>
         </message>
         <message>
@@ -8554,43 +8520,31 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>分支</translation>
         </message>
         <message>
-            <source>Begins at</source>
+            <source>Start</source>
             <translation>起点</translation>
         </message>
         <message>
-            <source>Known to</source>
-            <translation>已知到</translation>
+            <source>End</source>
+            <translation>终点</translation>
         </message>
         <message>
-            <source>What was done</source>
-            <translation>所做操作</translation>
+            <source>Actions</source>
+            <translation>操作</translation>
         </message>
         <message>
-            <source>A click goes to a branch, F2 renames it.</source>
-            <translation>单击转到分支，F2 重命名。</translation>
-        </message>
-        <message>
-            <source>main</source>
-            <translation>主线</translation>
-        </message>
-        <message>
-            <source>%1 at %2 s</source>
-            <translation>%1，于 %2 秒</translation>
-        </message>
-        <message>
-            <source>without: %1 at %2 s</source>
-            <translation>不含：%2 秒时%1</translation>
+            <source>Click a branch to switch to it. Press F2 to rename it.</source>
+            <translation>单击可切换分支，按 F2 可重命名。</translation>
         </message>
     </context>
     <context>
         <name>TimeBar</name>
         <message>
-            <source>of %1, %2 reached</source>
-            <translation>要求 %1，达到 %2</translation>
+            <source>actual: %2 of %1</source>
+            <translation>实际 %2，目标 %1</translation>
         </message>
         <message>
-            <source>This machine makes %2 of the %1 that were asked for.</source>
-            <translation>要求 %1，本机只能达到 %2。</translation>
+            <source>This host can run the simulation at only %2 (requested: %1).</source>
+            <translation>本机只能以 %2 的速度运行模拟（目标为 %1）。</translation>
         </message>
         <message numerus="yes">
             <source>%n branch(es)</source>
@@ -8599,8 +8553,8 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             </translation>
         </message>
         <message>
-            <source>These are real sockets in wall time: nothing can be stopped, stepped, taken back or undone.</source>
-            <translation>这里是真实套接字和真实时间：无法暂停、单步、回退或撤销。</translation>
+            <source>A live lab runs in real time. Pause, step, rewind and undo are not available.</source>
+            <translation>实时实验室按真实时间运行，无法暂停、单步、回退或撤销。</translation>
         </message>
         <message>
             <source>Step back</source>
@@ -8615,24 +8569,24 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>运行（空格）</translation>
         </message>
         <message>
-            <source>Step</source>
-            <translation>单步</translation>
+            <source>Step forward</source>
+            <translation>前进一步</translation>
         </message>
         <message>
-            <source>What one step is</source>
-            <translation>每一步的大小</translation>
+            <source>Step size</source>
+            <translation>步长</translation>
         </message>
         <message>
-            <source>Virtual seconds per second</source>
-            <translation>每秒对应的虚拟秒数</translation>
+            <source>Simulation speed (virtual seconds per real second)</source>
+            <translation>模拟速度（每真实秒对应的虚拟秒数）</translation>
         </message>
         <message>
-            <source>Every way this run has been made to go</source>
-            <translation>此次运行走过的所有分支</translation>
+            <source>Show the branches of this run</source>
+            <translation>显示本次运行的分支</translation>
         </message>
         <message>
-            <source>Undo (Ctrl+Z): nothing has been done by hand</source>
-            <translation>撤销（Ctrl+Z）：没有手动操作</translation>
+            <source>Nothing to undo (Ctrl+Z)</source>
+            <translation>没有可撤销的操作（Ctrl+Z）</translation>
         </message>
         <message>
             <source>Undo &quot;%1&quot; (Ctrl+Z)</source>
@@ -8643,36 +8597,36 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>重做（Ctrl+Shift+Z）</translation>
         </message>
         <message>
-            <source>Redo (Ctrl+Shift+Z): nothing has been undone</source>
-            <translation>重做（Ctrl+Shift+Z）：没有已撤销的操作</translation>
+            <source>Nothing to redo (Ctrl+Shift+Z)</source>
+            <translation>没有可重做的操作（Ctrl+Shift+Z）</translation>
         </message>
         <message>
-            <source>Time bar</source>
-            <translation>时间栏</translation>
+            <source>Playback controls</source>
+            <translation>播放控件</translation>
         </message>
         <message>
             <source>Run or pause</source>
             <translation>运行或暂停</translation>
         </message>
         <message>
-            <source>event</source>
+            <source>Event</source>
             <translation>事件</translation>
         </message>
         <message>
-            <source>probe period</source>
-            <translation>探测周期</translation>
+            <source>Probe interval</source>
+            <translation>探测间隔</translation>
         </message>
         <message>
-            <source>gossip tick</source>
-            <translation>Gossip 周期</translation>
+            <source>Gossip interval</source>
+            <translation>Gossip 间隔</translation>
         </message>
         <message>
-            <source>Going to another time</source>
-            <translation>正在转到其他时间</translation>
+            <source>Seek progress</source>
+            <translation>跳转进度</translation>
         </message>
         <message>
-            <source>Stay here</source>
-            <translation>停在这里</translation>
+            <source>Cancel seek</source>
+            <translation>取消跳转</translation>
         </message>
         <message>
             <source>Speed</source>
@@ -8704,12 +8658,12 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             </translation>
         </message>
         <message>
-            <source>Time</source>
-            <translation>时间</translation>
+            <source>Timeline</source>
+            <translation>时间轴</translation>
         </message>
         <message>
-            <source>Left and right step, Page Up and Page Down go by a probe period, Home and End to the ends of what is known, Space runs and pauses</source>
-            <translation>左右方向键单步，Page Up 和 Page Down 移动一个探测周期，Home 和 End 到已知范围两端，空格键运行或暂停</translation>
+            <source>Press Left or Right to step, Page Up or Page Down to move by one probe interval, Home or End to go to the start or end of the simulated range, and Space to run or pause.</source>
+            <translation>按左右方向键单步，按 Page Up 或 Page Down 移动一个探测间隔，按 Home 或 End 转到已模拟范围的起点或终点，按空格键运行或暂停。</translation>
         </message>
     </context>
     <context>
@@ -8723,67 +8677,63 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>%1×</translation>
         </message>
         <message>
-            <source>%1 starts</source>
+            <source>%1 started</source>
             <translation>%1 启动</translation>
         </message>
         <message>
-            <source>%1 is killed</source>
+            <source>%1 killed</source>
             <translation>%1 被终止</translation>
         </message>
         <message>
-            <source>%1 is told to leave</source>
-            <translation>%1 被要求离开</translation>
+            <source>graceful leave of %1</source>
+            <translation>%1 正常离开</translation>
         </message>
         <message>
-            <source>the network changes</source>
-            <translation>网络发生变化</translation>
+            <source>network conditions changed</source>
+            <translation>网络状况已更改</translation>
         </message>
         <message>
-            <source>something is done to %1</source>
-            <translation>对 %1 做了改动</translation>
+            <source>action applied to %1</source>
+            <translation>已对 %1 执行操作</translation>
         </message>
         <message>
-            <source>%1 is suspected, first by %2</source>
-            <translation>%1 被怀疑，最先由 %2 提出</translation>
+            <source>%1 first suspected by %2</source>
+            <translation>%1 最先被 %2 怀疑</translation>
         </message>
         <message>
-            <source>the suspicion of %1 is taken back, first by %2</source>
-            <translation>对 %1 的怀疑被撤回，最先由 %2 撤回</translation>
+            <source>suspicion of %1 first cleared by %2</source>
+            <translation>对 %1 的怀疑最先由 %2 解除</translation>
         </message>
         <message>
-            <source>%1 is declared dead, first by %2</source>
-            <translation>%1 被判定失效，最先由 %2 判定</translation>
+            <source>%1 first declared dead by %2</source>
+            <translation>%1 最先被 %2 判定失效</translation>
         </message>
         <message>
-            <source>%1 left, as %2 learns first</source>
-            <translation>%1 已离开，%2 最先得知</translation>
+            <source>%1 first marked as left by %2</source>
+            <translation>%1 最先被 %2 标记为已离开</translation>
         </message>
         <message>
-            <source>a message is dropped or delayed by hand</source>
+            <source>message dropped or delayed manually</source>
             <translation>手动丢弃或延迟了一条消息</translation>
         </message>
     </context>
     <context>
         <name>LabMap</name>
         <message>
-            <source>Map of the lab</source>
+            <source>Lab map</source>
             <translation>实验室节点图</translation>
         </message>
         <message>
-            <source>Making %1 nodes…</source>
+            <source>Creating %1 nodes…</source>
             <translation>正在创建 %1 个节点…</translation>
         </message>
         <message>
-            <source>No nodes yet.</source>
-            <translation>还没有节点。</translation>
+            <source>No nodes</source>
+            <translation>没有节点</translation>
         </message>
     </context>
     <context>
         <name>MapText</name>
-        <message>
-            <source>%1 more messages under way</source>
-            <translation>另有 %1 条消息在途</translation>
-        </message>
         <message>
             <source>not started</source>
             <translation>未启动</translation>
@@ -8805,12 +8755,12 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>缓慢</translation>
         </message>
         <message>
-            <source>gone</source>
+            <source>exited</source>
             <translation>已退出</translation>
         </message>
         <message>
-            <source>cut off</source>
-            <translation>被隔断</translation>
+            <source>isolated</source>
+            <translation>已隔离</translation>
         </message>
         <message>
             <source>%1 s</source>
@@ -8825,7 +8775,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>视角节点</translation>
         </message>
         <message>
-            <source>outside</source>
+            <source>external</source>
             <translation>外部</translation>
         </message>
         <message>
@@ -8833,28 +8783,40 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>%1时被终止</translation>
         </message>
         <message>
-            <source>truly %1</source>
-            <translation>实际：%1</translation>
+            <source>primary key %1, no other keys installed</source>
+            <translation>主密钥为 %1 号，未安装其他密钥</translation>
+        </message>
+        <message>
+            <source>primary key %1, keys %2 and %3 installed</source>
+            <translation>主密钥为 %1 号，已安装 %2 和 %3 号密钥</translation>
+        </message>
+        <message>
+            <source>actual state: %1</source>
+            <translation>实际状态：%1</translation>
         </message>
         <message>
             <source>%1: %2 → %3, %4</source>
             <translation>%1：%2 → %3，%4</translation>
         </message>
         <message>
-            <source>sent at %1, under way for %2 ms</source>
-            <translation>发送于 %1，在途 %2 毫秒</translation>
+            <source>Sent at %1, latency %2 ms</source>
+            <translation>发送于 %1，延迟 %2 毫秒</translation>
+        </message>
+        <message>
+            <source>Update received by:</source>
+            <translation>已收到更新：</translation>
         </message>
         <message>
             <source>%1 of %2</source>
             <translation>%1 / %2</translation>
         </message>
         <message>
-            <source>heard the doubt:</source>
-            <translation>已得知怀疑：</translation>
+            <source>Suspected by:</source>
+            <translation>标记为可疑：</translation>
         </message>
         <message>
-            <source>hold it dead:</source>
-            <translation>认为已失效：</translation>
+            <source>Marked dead by:</source>
+            <translation>标记为失效：</translation>
         </message>
         <message>
             <source>%1 nodes: %2 alive, %3 suspect, %4 dead, %5 left, %6 disputed, %7 unknown</source>
@@ -8865,35 +8827,27 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>；</translation>
         </message>
         <message>
-            <source>have heard the news:</source>
-            <translation>已得知消息：</translation>
+            <source>primary key n</source>
+            <translation>n 号主密钥</translation>
         </message>
         <message>
-            <source>writes with key %1, reads only that one</source>
-            <translation>用 %1 号密钥写入，也只能用它读取</translation>
+            <source>key n (decrypt only)</source>
+            <translation>n 号密钥（仅解密）</translation>
         </message>
         <message>
-            <source>writes with key %1, reads %2 and %3</source>
-            <translation>用 %1 号密钥写入，可用 %2 和 %3 号读取</translation>
-        </message>
-        <message>
-            <source>reads and writes with key n</source>
-            <translation>用 n 号密钥读写</translation>
-        </message>
-        <message>
-            <source>only reads with key n</source>
-            <translation>只用 n 号密钥读取</translation>
+            <source>%1 more messages in flight</source>
+            <translation>另有 %1 条消息在传输中</translation>
         </message>
     </context>
     <context>
         <name>MapView</name>
         <message>
-            <source>Up to %1 nodes; here are %2.</source>
-            <translation>最多 %1 个节点，当前有 %2 个。</translation>
+            <source>This layout supports up to %1 nodes. The lab has %2.</source>
+            <translation>此布局最多支持 %1 个节点，当前有 %2 个。</translation>
         </message>
         <message>
-            <source>A matrix, because more than %1 nodes have no room for shapes.</source>
-            <translation>节点超过 %1 个，放不下图形，因此显示为矩阵。</translation>
+            <source>Labs with more than %1 nodes use the matrix layout.</source>
+            <translation>节点超过 %1 个时使用矩阵布局。</translation>
         </message>
         <message>
             <source>Map</source>
@@ -8912,20 +8866,20 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>矩阵</translation>
         </message>
         <message>
-            <source>As it truly is</source>
-            <translation>真实状况</translation>
+            <source>Show actual state</source>
+            <translation>显示实际状态</translation>
         </message>
         <message>
-            <source>Shows how nodes are instead of what is believed of them.</source>
-            <translation>显示节点的真实状况，而不是其他节点所认为的状态。</translation>
+            <source>Show the actual state of each node instead of the state reported in member lists.</source>
+            <translation>显示各节点的实际状态，而不是成员表中记录的状态。</translation>
         </message>
         <message>
-            <source>Draw a partition: circle the nodes that shall be cut off from the rest (Shift and drag).</source>
-            <translation>画出网络分区：圈出要与其余节点隔断的节点（Shift 加拖动）。</translation>
+            <source>Draw around nodes to partition them from the rest of the cluster (Shift+drag).</source>
+            <translation>圈选节点，使其与集群其余节点形成分区（Shift+拖动）。</translation>
         </message>
         <message>
-            <source>Draw a partition</source>
-            <translation>画出网络分区</translation>
+            <source>Draw partition</source>
+            <translation>绘制分区</translation>
         </message>
         <message>
             <source>Zoom out</source>
@@ -8936,8 +8890,8 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>放大</translation>
         </message>
         <message>
-            <source>Show all</source>
-            <translation>显示全部</translation>
+            <source>Zoom to fit</source>
+            <translation>适应窗口</translation>
         </message>
     </context>
     <context>
@@ -8967,7 +8921,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>推拉同步</translation>
         </message>
         <message>
-            <source>sealed</source>
+            <source>encrypted</source>
             <translation>加密</translation>
         </message>
         <message>
@@ -8975,7 +8929,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>Ping</translation>
         </message>
         <message>
-            <source>Request for an indirect ping</source>
+            <source>Indirect probe request</source>
             <translation>间接探测请求</translation>
         </message>
         <message>
@@ -8987,15 +8941,15 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>否定应答（nack）</translation>
         </message>
         <message>
-            <source>Gossip: a suspicion</source>
-            <translation>Gossip：怀疑</translation>
+            <source>Gossip: suspect</source>
+            <translation>Gossip：可疑</translation>
         </message>
         <message>
-            <source>Gossip: somebody lives</source>
+            <source>Gossip: alive</source>
             <translation>Gossip：存活</translation>
         </message>
         <message>
-            <source>Gossip: a death</source>
+            <source>Gossip: dead</source>
             <translation>Gossip：失效</translation>
         </message>
         <message>
@@ -9003,12 +8957,12 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>用户消息</translation>
         </message>
         <message>
-            <source>Several messages in one</source>
-            <translation>合并的多条消息</translation>
+            <source>Compound message</source>
+            <translation>复合消息</translation>
         </message>
         <message>
-            <source>Piece of a stream (push/pull)</source>
-            <translation>流的一段（推拉同步）</translation>
+            <source>TCP segment (push/pull)</source>
+            <translation>TCP 报文段（推拉同步）</translation>
         </message>
         <message>
             <source>Encrypted or compressed</source>
@@ -9018,100 +8972,100 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
     <context>
         <name>MessageLegend</name>
         <message>
-            <source>Legend of messages</source>
+            <source>Message legend</source>
             <translation>消息图例</translation>
         </message>
     </context>
     <context>
         <name>NodeFaults</name>
         <message>
-            <source>Choose whose view it is, then another node to cut it off from.</source>
-            <translation>请先选定观察者，再选另一个要隔断的节点。</translation>
-        </message>
-        <message>
             <source>Select a node first.</source>
             <translation>请先选择一个节点。</translation>
+        </message>
+        <message>
+            <source>To cut a link, choose a node in &quot;View from&quot;, then select a different node.</source>
+            <translation>要切断链路，请先在“视角”中选择一个节点，再选中另一个节点。</translation>
         </message>
     </context>
     <context>
         <name>ImageExport</name>
         <message>
-            <source>A picture&apos;s name ends in .png or .svg</source>
-            <translation>图片文件名须以 .png 或 .svg 结尾</translation>
+            <source>Invalid image file name: expected a .png or .svg extension</source>
+            <translation>图片文件名无效：扩展名应为 .png 或 .svg</translation>
         </message>
         <message>
-            <source>%1 cannot be written: %2</source>
+            <source>Cannot write %1: %2</source>
             <translation>无法写入 %1：%2</translation>
         </message>
     </context>
     <context>
         <name>CompareView</name>
         <message>
-            <source>this run</source>
+            <source>Compare this run with different options</source>
+            <translation>对比不同选项下的运行结果</translation>
+        </message>
+        <message>
+            <source>Requires at least two nodes</source>
+            <translation>至少需要两个节点</translation>
+        </message>
+        <message>
+            <source>This run</source>
             <translation>本次运行</translation>
         </message>
         <message>
-            <source>other run</source>
+            <source>Other run</source>
             <translation>另一次运行</translation>
         </message>
         <message>
-            <source>this run has</source>
-            <translation>本次运行</translation>
+            <source>This run vs. other</source>
+            <translation>本次运行的差异</translation>
         </message>
         <message>
             <source>Compare two runs</source>
             <translation>对比两次运行</translation>
         </message>
         <message>
-            <source>What would have happened with other options?</source>
-            <translation>换一组选项会怎样？</translation>
+            <source>Comparison is available only in a simulation, because a live lab cannot be replayed.</source>
+            <translation>实时实验室无法重放，因此对比仅在模拟中可用。</translation>
         </message>
         <message>
-            <source>Comparing needs a simulation: what happens on real sockets cannot be had twice.</source>
-            <translation>对比需要模拟：真实套接字上发生的事无法重演。</translation>
+            <source>A second simulation runs in parallel with the same nodes, random seed and script. Faults that you apply to a node affect both runs at the same time. Choose the options for the other run above, or start with an example in which a few nodes repeatedly stall for 6 s and the other run has Lifeguard disabled. You can undo the example&apos;s faults.</source>
+            <translation>第二个模拟使用相同的节点、随机种子和脚本并行运行。对节点注入的故障会同时作用于两次运行。请在上方选择另一次运行的选项，或从示例开始：少数节点反复停顿，每次 6 秒，另一次运行则禁用 Lifeguard。示例注入的故障可以撤销。</translation>
         </message>
         <message>
-            <source>A second run with the same nodes, seed and script goes beside this one, and whatever you do to a node here is done there at the same time. Choose above what shall be different, or begin with an example: a few nodes stall for 6 s at a time, and the other run has no Lifeguard. You can undo what that does.</source>
-            <translation>另一次运行使用相同的节点、随机种子和脚本，与本次运行并行；您在这里对节点做的事，会在同一时刻在那里照做。请在上方选择哪些选项不同，或者从一个示例开始：少数节点每次停顿 6 秒，而另一次运行没有 Lifeguard。所做的一切都可以撤销。</translation>
+            <source>Run Lifeguard example</source>
+            <translation>运行 Lifeguard 示例</translation>
         </message>
         <message>
-            <source>Compare with no Lifeguard while nodes stall</source>
-            <translation>在节点停顿时与没有 Lifeguard 的运行对比</translation>
-        </message>
-        <message>
-            <source>How killed nodes were found out</source>
-            <translation>被终止的节点是如何被发现的</translation>
+            <source>Failure detection times</source>
+            <translation>故障检测用时</translation>
         </message>
         <message>
             <source>Comparison</source>
             <translation>对比</translation>
         </message>
-        <message>
-            <source>This takes two nodes</source>
-            <translation>这需要两个节点</translation>
-        </message>
     </context>
     <context>
         <name>ComparisonFormatter</name>
         <message>
-            <source>No Lifeguard</source>
-            <translation>没有 Lifeguard</translation>
+            <source>Lifeguard disabled</source>
+            <translation>禁用 Lifeguard</translation>
         </message>
         <message>
-            <source>Lifeguard without the buddy system</source>
-            <translation>没有伙伴机制的 Lifeguard</translation>
+            <source>Lifeguard without buddy system</source>
+            <translation>Lifeguard（禁用伙伴机制）</translation>
         </message>
         <message>
-            <source>Gossip to 1 node at a time</source>
-            <translation>Gossip 每次传给 1 个节点</translation>
+            <source>Gossip fanout 1</source>
+            <translation>Gossip 扇出 1</translation>
         </message>
         <message>
-            <source>Gossip to 3 nodes at a time</source>
-            <translation>Gossip 每次传给 3 个节点</translation>
+            <source>Gossip fanout 3</source>
+            <translation>Gossip 扇出 3</translation>
         </message>
         <message>
-            <source>Gossip to 5 nodes at a time</source>
-            <translation>Gossip 每次传给 5 个节点</translation>
+            <source>Gossip fanout 5</source>
+            <translation>Gossip 扇出 5</translation>
         </message>
         <message>
             <source>Suspicion multiplier 2</source>
@@ -9130,43 +9084,43 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>WAN 时间参数</translation>
         </message>
         <message>
-            <source>Timing of a local machine</source>
-            <translation>本机时间参数</translation>
+            <source>Local timing</source>
+            <translation>Local 时间参数</translation>
         </message>
         <message>
-            <source>%1 needs a value; here it is %2.</source>
-            <translation>%1 需要一个值；本次运行中是 %2。</translation>
+            <source>Missing value for %1 (this run uses %2).</source>
+            <translation>%1 缺少值（本次运行使用 %2）。</translation>
         </message>
         <message>
-            <source>%1 is yes or no.</source>
-            <translation>%1 只能是 yes 或 no。</translation>
+            <source>Invalid value for %1: expected yes or no.</source>
+            <translation>%1 的值无效：应为 yes 或 no。</translation>
         </message>
         <message>
-            <source>%1 is a number.</source>
-            <translation>%1 是一个数字。</translation>
+            <source>Invalid value for %1: expected a whole number.</source>
+            <translation>%1 的值无效：应为非负整数。</translation>
         </message>
         <message>
-            <source>%1 is a time, such as 500ms or 2s.</source>
-            <translation>%1 是一段时间，例如 500ms 或 2s。</translation>
+            <source>Invalid value for %1: expected a duration such as 500ms or 2s.</source>
+            <translation>%1 的值无效：应为时长，例如 500ms 或 2s。</translation>
         </message>
         <message>
-            <source>The timing is lan, wan or local.</source>
-            <translation>timing 只能是 lan、wan 或 local。</translation>
+            <source>Invalid value for timing: expected lan, wan or local.</source>
+            <translation>timing 的值无效：应为 lan、wan 或 local。</translation>
         </message>
         <message>
-            <source>There is no option &quot;%1&quot;.</source>
-            <translation>没有名为“%1”的选项。</translation>
+            <source>Unknown option &quot;%1&quot;.</source>
+            <translation>未知选项“%1”。</translation>
         </message>
         <message>
-            <source>Say which option shall be different.</source>
-            <translation>请说明哪个选项不同。</translation>
+            <source>Enter at least one option and its value.</source>
+            <translation>请至少输入一个选项及其值。</translation>
         </message>
         <message>
             <source>%1 %2 instead of %3</source>
             <translation>%1 为 %2 而不是 %3</translation>
         </message>
         <message>
-            <source>the same</source>
+            <source>same</source>
             <translation>相同</translation>
         </message>
         <message>
@@ -9178,23 +9132,23 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>少 %1</translation>
         </message>
         <message>
-            <source>%1 times as much</source>
-            <translation>是 %1 倍</translation>
+            <source>%1× as much</source>
+            <translation>%1 倍</translation>
         </message>
         <message>
-            <source>%1 % more</source>
-            <translation>多 %1 %</translation>
+            <source>%1% more</source>
+            <translation>多 %1%</translation>
         </message>
         <message>
-            <source>%1 % less</source>
-            <translation>少 %1 %</translation>
+            <source>%1% less</source>
+            <translation>少 %1%</translation>
         </message>
         <message>
             <source>%1 s later</source>
             <translation>晚 %1 秒</translation>
         </message>
         <message>
-            <source>%1 s sooner</source>
+            <source>%1 s earlier</source>
             <translation>早 %1 秒</translation>
         </message>
         <message>
@@ -9202,12 +9156,12 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>%1 秒</translation>
         </message>
         <message>
-            <source>False deaths</source>
-            <translation>误判失效</translation>
+            <source>False positives</source>
+            <translation>误判</translation>
         </message>
         <message>
-            <source>False deaths of healthy nodes</source>
-            <translation>健康节点的误判失效</translation>
+            <source>False positives (healthy nodes)</source>
+            <translation>误判（健康节点）</translation>
         </message>
         <message>
             <source>Suspicions</source>
@@ -9218,23 +9172,23 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>反驳</translation>
         </message>
         <message>
-            <source>Killed nodes: first suspected after</source>
-            <translation>被终止的节点：首次被怀疑用时</translation>
+            <source>Mean time to first suspicion</source>
+            <translation>首次怀疑平均用时</translation>
         </message>
         <message>
-            <source>Killed nodes: first declared dead after</source>
-            <translation>被终止的节点：首次被判定失效用时</translation>
+            <source>Mean time to first detection</source>
+            <translation>首次判定失效平均用时</translation>
         </message>
         <message>
-            <source>Killed nodes: known to all after</source>
-            <translation>被终止的节点：全体得知用时</translation>
+            <source>Mean time to detection by all nodes</source>
+            <translation>所有节点判定失效平均用时</translation>
         </message>
         <message>
-            <source>Datagrams per node and second</source>
-            <translation>每节点每秒数据报</translation>
+            <source>UDP packets/s per node</source>
+            <translation>每节点每秒 UDP 数据包数</translation>
         </message>
         <message>
-            <source>Bytes per node and second</source>
+            <source>Bytes/s per node</source>
             <translation>每节点每秒字节数</translation>
         </message>
         <message>
@@ -9242,38 +9196,38 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>平均健康分（0 为健康）</translation>
         </message>
         <message numerus="yes">
-            <source>%n false death(s) against %1</source>
+            <source>%n false positive(s) vs. %1 in the other run</source>
             <translation>
-                <numerusform>%n 次误判失效，对比 %1 次</numerusform>
+                <numerusform>本次运行误判 %n 次，另一次运行 %1 次</numerusform>
             </translation>
         </message>
         <message>
-            <source>Killed nodes are declared dead after %1 s against %2 s</source>
-            <translation>被终止的节点在 %1 秒后被判定失效，对比 %2 秒</translation>
+            <source>Killed nodes declared dead after %1 s vs. %2 s in the other run</source>
+            <translation>被终止的节点在 %1 秒后被判定失效，另一次运行为 %2 秒</translation>
         </message>
         <message numerus="yes">
-            <source>%n suspicion(s) against %1</source>
+            <source>%n suspicion(s) vs. %1 in the other run</source>
             <translation>
-                <numerusform>%n 次怀疑，对比 %1 次</numerusform>
+                <numerusform>本次运行怀疑 %n 次，另一次运行 %1 次</numerusform>
             </translation>
         </message>
         <message>
-            <source>No difference in what the nodes believe so far</source>
-            <translation>到目前为止，节点的看法没有差别</translation>
+            <source>No difference in failure detection so far</source>
+            <translation>目前故障检测结果没有差异</translation>
         </message>
         <message>
-            <source>The other run is %1 s behind and catches up.</source>
+            <source>The other run is %1 s behind and is catching up.</source>
             <translation>另一次运行落后 %1 秒，正在追赶。</translation>
         </message>
         <message numerus="yes">
-            <source>%n message(s) that you dropped or delayed here went as usual there.</source>
+            <source>%n manual message drop(s) or delay(s) did not apply to the other run.</source>
             <translation>
-                <numerusform>您在这里丢弃或延迟的 %n 条消息，在那里照常送达。</numerusform>
+                <numerusform>有 %n 次手动丢弃或延迟消息的操作未应用于另一次运行。</numerusform>
             </translation>
         </message>
         <message>
-            <source>Not done there: %1.</source>
-            <translation>在那里未执行：%1。</translation>
+            <source>Cannot apply an action to the other run: %1.</source>
+            <translation>无法将操作应用于另一次运行：%1。</translation>
         </message>
         <message>
             <source>Mean health score</source>
@@ -9283,20 +9237,20 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
     <context>
         <name>DetectionTable</name>
         <message>
-            <source>never: it runs again</source>
-            <translation>从未：它已重新运行</translation>
+            <source>never (restarted)</source>
+            <translation>从未（已重启）</translation>
         </message>
         <message>
             <source>%1 of %2</source>
             <translation>%2 个中 %1 个</translation>
         </message>
         <message>
-            <source>%1 against %2</source>
+            <source>%1 vs. %2</source>
             <translation>%1 对比 %2</translation>
         </message>
         <message>
-            <source>How killed nodes were found out, in this run and in the other</source>
-            <translation>本次运行和另一次运行中，被终止的节点是如何被发现的</translation>
+            <source>Failure detection times in both runs</source>
+            <translation>两次运行的故障检测用时</translation>
         </message>
         <message>
             <source>Node</source>
@@ -9307,42 +9261,42 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>终止于</translation>
         </message>
         <message>
-            <source>First suspected after</source>
+            <source>First suspicion</source>
             <translation>首次怀疑用时</translation>
         </message>
         <message>
-            <source>First dead after</source>
-            <translation>首次被判定失效用时</translation>
+            <source>First detection</source>
+            <translation>首次判定失效用时</translation>
         </message>
         <message>
-            <source>Known to all after</source>
-            <translation>全体得知用时</translation>
+            <source>Detection by all</source>
+            <translation>全部判定失效用时</translation>
         </message>
     </context>
     <context>
         <name>OptionPanel</name>
         <message>
-            <source>nothing</source>
+            <source>None</source>
             <translation>无</translation>
         </message>
         <message>
-            <source>Other options...</source>
-            <translation>其他选项…</translation>
+            <source>Custom options…</source>
+            <translation>自定义选项…</translation>
         </message>
         <message>
             <source>This run</source>
             <translation>本次运行</translation>
         </message>
         <message>
-            <source>against</source>
+            <source>vs.</source>
             <translation>对比</translation>
         </message>
         <message>
-            <source>What this run is compared with</source>
-            <translation>本次运行与什么对比</translation>
+            <source>Comparison preset</source>
+            <translation>对比预设</translation>
         </message>
         <message>
-            <source>Options of the other run</source>
+            <source>Options for the other run</source>
             <translation>另一次运行的选项</translation>
         </message>
         <message>
@@ -9381,169 +9335,165 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
     <context>
         <name>DisseminationView</name>
         <message>
-            <source>Following an update needs a simulation: on real sockets nobody can look into every node.</source>
-            <translation>跟踪更新需要模拟：在真实套接字上，无法查看每个节点的内部。</translation>
+            <source>Broadcast from %1</source>
+            <translation>从 %1 广播</translation>
         </message>
         <message>
-            <source>The lab stands still: run it to see the update spread.</source>
-            <translation>实验已暂停：让它运行即可看到更新如何传播。</translation>
+            <source>Update tracking is available only in a simulation, because it needs the internal state of every node.</source>
+            <translation>跟踪更新需要读取每个节点的内部状态，因此仅在模拟中可用。</translation>
         </message>
         <message>
-            <source>an update</source>
-            <translation>一条更新</translation>
+            <source>The simulation is paused. Run it to see the update spread.</source>
+            <translation>模拟已暂停。继续运行即可查看更新的传播过程。</translation>
         </message>
         <message>
-            <source>measured</source>
+            <source>user message</source>
+            <translation>用户消息</translation>
+        </message>
+        <message>
+            <source>Measured</source>
             <translation>实测</translation>
         </message>
         <message>
-            <source>formula</source>
-            <translation>公式</translation>
+            <source>Predicted</source>
+            <translation>理论值</translation>
         </message>
         <message>
-            <source>How an update spreads</source>
-            <translation>更新如何传播</translation>
+            <source>Update dissemination</source>
+            <translation>更新传播</translation>
         </message>
         <message>
             <source>Updates</source>
             <translation>更新</translation>
         </message>
         <message>
-            <source>Updates that began on this branch, newest first</source>
-            <translation>在此分支上开始的更新，最新的在前</translation>
+            <source>Updates on this branch, newest first</source>
+            <translation>此分支上的更新，最新的在前</translation>
         </message>
         <message>
-            <source>Who knows it, and since when?</source>
-            <translation>谁知道了？从何时起？</translation>
+            <source>No update selected</source>
+            <translation>未选择更新</translation>
         </message>
         <message>
-            <source>Share of the nodes that know it, by seconds since it began</source>
-            <translation>知道它的节点比例，按开始后的秒数</translation>
+            <source>Gossip spreads like an epidemic. Each node that has an update repeatedly sends it to a few random peers until it reaches the retransmit limit. Select an update from the list or start a broadcast to compare the measured spread with the prediction.</source>
+            <translation>Gossip 像流行病一样传播。收到更新的节点会反复将其发送给少数随机节点，直到达到重传上限。请从列表中选择一条更新或发起一次广播，对比实测传播过程与理论值。</translation>
         </message>
         <message>
-            <source>%1 %</source>
-            <translation>%1 %</translation>
+            <source>Nodes reached over time</source>
+            <translation>已收到更新的节点比例随时间的变化</translation>
         </message>
         <message>
-            <source>Start a broadcast at %1</source>
-            <translation>从 %1 广播一条消息</translation>
-        </message>
-        <message>
-            <source>News spreads as an epidemic does: whoever knows it tells a few others at random, again and again, until it has been told often enough. Choose an update from the list, or start a broadcast: the share of nodes that know it is drawn beside what the formula says.</source>
-            <translation>消息像流行病一样传播：知道的节点一次又一次随机告诉少数其他节点，直到传播的次数足够为止。请从列表中选择一条更新，或者广播一条消息：图中会同时画出知道它的节点比例和公式的结果。</translation>
+            <source>%1%</source>
+            <translation>%1%</translation>
         </message>
     </context>
     <context>
         <name>DisseminationFormatter</name>
         <message>
-            <source>%1 starts</source>
+            <source>%1 started</source>
             <translation>%1 启动</translation>
         </message>
         <message>
-            <source>%1 suspects %2</source>
+            <source>%1 suspected %2</source>
             <translation>%1 怀疑 %2</translation>
         </message>
         <message>
-            <source>%1 is alive after all</source>
-            <translation>%1 其实存活</translation>
+            <source>%1 refuted a suspicion</source>
+            <translation>%1 反驳了怀疑</translation>
         </message>
         <message>
-            <source>%1 declares %2 dead</source>
+            <source>%1 declared %2 dead</source>
             <translation>%1 判定 %2 失效</translation>
         </message>
         <message>
-            <source>%1 has left</source>
+            <source>%1 left</source>
             <translation>%1 已离开</translation>
         </message>
         <message>
-            <source>%1 tells all: %2</source>
+            <source>Broadcast from %1: %2</source>
             <translation>%1 广播：%2</translation>
         </message>
         <message>
-            <source>%1 is alive, incarnation %2</source>
-            <translation>%1 存活，incarnation %2</translation>
+            <source>%1 is alive (incarnation %2)</source>
+            <translation>%1 存活（incarnation %2）</translation>
         </message>
         <message>
-            <source>%1 is suspect, says %2</source>
-            <translation>%1 可疑（%2 所说）</translation>
+            <source>%1 suspected by %2</source>
+            <translation>%1 被 %2 怀疑</translation>
         </message>
         <message>
-            <source>%1 is dead, says %2</source>
-            <translation>%1 失效（%2 所说）</translation>
+            <source>%1 declared dead by %2</source>
+            <translation>%1 被 %2 判定失效</translation>
         </message>
         <message>
-            <source>%1 told all: %2</source>
-            <translation>%1 已广播：%2</translation>
+            <source>Metadata update from %1: %2</source>
+            <translation>%1 的元数据更新：%2</translation>
         </message>
         <message>
-            <source>%1 has new metadata: %2</source>
-            <translation>%1 有新的元数据：%2</translation>
+            <source>This update does not occur on the current branch.</source>
+            <translation>当前分支上没有此更新。</translation>
         </message>
         <message>
-            <source>On this branch it does not happen.</source>
-            <translation>在此分支上没有发生。</translation>
-        </message>
-        <message>
-            <source>Looking for its beginning: %1 %</source>
-            <translation>正在寻找它的开端：%1 %</translation>
+            <source>Searching for the start of the update: %1%</source>
+            <translation>正在查找更新的起点：%1%</translation>
         </message>
         <message numerus="yes">
-            <source>%1 of %n node(s) know it</source>
+            <source>Received by %1 of %n node(s)</source>
             <translation>
-                <numerusform>%n 个节点中有 %1 个知道</numerusform>
+                <numerusform>%n 个节点中有 %1 个已收到</numerusform>
             </translation>
         </message>
         <message>
-            <source>%1, %2 have newer news of it instead</source>
-            <translation>%1，%2 个有更新的消息</translation>
+            <source>%1 (%2 received a newer update instead)</source>
+            <translation>%1（另有 %2 个收到了后续更新）</translation>
         </message>
         <message>
-            <source>%1; it is told no more</source>
-            <translation>%1；不再传播</translation>
+            <source>%1 (dissemination has ended)</source>
+            <translation>%1（传播已结束）</translation>
         </message>
         <message>
             <source>%1 (1 - %2)</source>
             <translation>%1 (1 - %2)</translation>
         </message>
         <message>
-            <source>Formula: 1 / (1 + %1 e^(-%2 t / %3 s)). Each node that knows tells %4 others every %3 s, chosen at random; loss %5 %.</source>
-            <translation>公式：1 / (1 + %1 e^(-%2 t / %3 s))。每个知道的节点每 %3 秒随机告诉 %4 个其他节点；丢包 %5 %。</translation>
+            <source>Formula: 1 / (1 + %1 e^(-%2 t / %3 s)). Every %3 s, each node that has the update gossips it to random peers (fanout %4, packet loss %5%).</source>
+            <translation>公式：1 / (1 + %1 e^(-%2 t / %3 s))。已收到更新的节点每 %3 秒将其发送给随机选择的节点（扇出 %4，丢包率 %5%）。</translation>
         </message>
         <message>
-            <source>Half of the nodes knew after</source>
-            <translation>一半节点知道用时</translation>
+            <source>The measured transmissions exceed the limit because a node resets its retransmit count when other nodes confirm the update.</source>
+            <translation>实测发送次数超过上限，因为其他节点确认该更新时，节点会重置重传计数。</translation>
         </message>
         <message>
-            <source>99 % of the nodes knew after</source>
-            <translation>99 % 的节点知道用时</translation>
+            <source>Time to reach 50% of nodes</source>
+            <translation>到达 50% 节点用时</translation>
         </message>
         <message>
-            <source>All knew after</source>
-            <translation>全部知道用时</translation>
+            <source>Time to reach 99% of nodes</source>
+            <translation>到达 99% 节点用时</translation>
         </message>
         <message>
-            <source>Times told, in datagrams</source>
-            <translation>以数据报计的传播次数</translation>
+            <source>Time to reach all nodes</source>
+            <translation>到达所有节点用时</translation>
+        </message>
+        <message>
+            <source>Transmissions (UDP packets)</source>
+            <translation>发送次数（UDP 数据包）</translation>
         </message>
         <message>
             <source>at most %1</source>
             <translation>最多 %1</translation>
         </message>
         <message>
-            <source>Times told by each node</source>
-            <translation>每个节点传播的次数</translation>
+            <source>Transmissions per node</source>
+            <translation>每节点发送次数</translation>
         </message>
         <message>
-            <source>measured</source>
+            <source>Measured</source>
             <translation>实测</translation>
         </message>
         <message>
-            <source>formula</source>
-            <translation>公式</translation>
-        </message>
-        <message>
-            <source>It was told more often, because a node begins to count anew when further nodes say the same.</source>
-            <translation>它被传播得更多：每当又有节点说同样的话，计数就重新开始。</translation>
+            <source>Predicted</source>
+            <translation>理论值</translation>
         </message>
     </context>
     <context>
@@ -9557,40 +9507,80 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>模拟</translation>
         </message>
         <message>
-            <source>Live, on this computer</source>
-            <translation>实时，在本机上</translation>
+            <source>Live (on this host)</source>
+            <translation>实时（在本机上）</translation>
+        </message>
+        <message>
+            <source>This host only</source>
+            <translation>仅本机</translation>
+        </message>
+        <message>
+            <source>Network: %1 (%2)</source>
+            <translation>网络：%1（%2）</translation>
+        </message>
+        <message>
+            <source>Allow joins from</source>
+            <translation>允许加入的范围</translation>
+        </message>
+        <message>
+            <source>memberlist (e.g. a Go program)</source>
+            <translation>memberlist（例如 Go 程序）</translation>
+        </message>
+        <message>
+            <source>Application of external nodes</source>
+            <translation>外部节点的应用</translation>
+        </message>
+        <message>
+            <source>Application protocol that external nodes must use to join the lab</source>
+            <translation>外部节点加入实验室时必须使用的应用协议</translation>
+        </message>
+        <message>
+            <source>Application</source>
+            <translation>应用</translation>
+        </message>
+        <message>
+            <source>None</source>
+            <translation>无</translation>
+        </message>
+        <message>
+            <source>Label</source>
+            <translation>标签（label）</translation>
+        </message>
+        <message>
+            <source>Isolates this lab from other labs on the same network. Serf agents do not use labels.</source>
+            <translation>将本实验室与同一网络中的其他实验室隔离。Serf agent 不使用标签（label）。</translation>
         </message>
         <message>
             <source>Nodes</source>
             <translation>节点</translation>
         </message>
         <message>
-            <source>Seed</source>
+            <source>Random seed</source>
             <translation>随机种子</translation>
         </message>
         <message>
-            <source>The same seed gives the same run</source>
-            <translation>随机种子相同，运行就相同</translation>
+            <source>Use the same seed to reproduce a run</source>
+            <translation>使用相同的随机种子可以重现运行</translation>
         </message>
         <message>
-            <source>LAN: a probe a second</source>
-            <translation>LAN：每秒探测一次</translation>
+            <source>LAN (1 s probe interval)</source>
+            <translation>LAN（探测间隔 1 秒）</translation>
         </message>
         <message>
-            <source>WAN: a probe in 5 seconds</source>
-            <translation>WAN：每 5 秒探测一次</translation>
+            <source>WAN (5 s probe interval)</source>
+            <translation>WAN（探测间隔 5 秒）</translation>
         </message>
         <message>
-            <source>Local: a probe a second, short timeouts</source>
-            <translation>Local：每秒探测一次，超时较短</translation>
+            <source>Local (1 s probe interval, short timeouts)</source>
+            <translation>Local（探测间隔 1 秒，超时较短）</translation>
         </message>
         <message>
             <source>Timing</source>
             <translation>时间参数</translation>
         </message>
         <message>
-            <source>SWIM with Lifeguard, as memberlist has it</source>
-            <translation>SWIM 加 Lifeguard，与 memberlist 相同</translation>
+            <source>SWIM with Lifeguard (memberlist default)</source>
+            <translation>SWIM 加 Lifeguard（memberlist 默认）</translation>
         </message>
         <message>
             <source>SWIM with suspicion, without Lifeguard</source>
@@ -9609,19 +9599,19 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation> 毫秒</translation>
         </message>
         <message>
-            <source>One way, give or take a third</source>
-            <translation>单程，上下浮动三分之一</translation>
+            <source>One-way latency, with jitter of up to one third of this value</source>
+            <translation>单向延迟，抖动最多为该值的三分之一</translation>
         </message>
         <message>
-            <source>Loss</source>
+            <source>Packet loss</source>
             <translation>丢包</translation>
         </message>
         <message>
-            <source>Duplicated</source>
+            <source>Duplication</source>
             <translation>重复</translation>
         </message>
         <message>
-            <source>Reordered</source>
+            <source>Reordering</source>
             <translation>乱序</translation>
         </message>
         <message>
@@ -9629,81 +9619,41 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>取消</translation>
         </message>
         <message>
-            <source>Open the lab</source>
+            <source>Open lab</source>
             <translation>打开实验室</translation>
         </message>
         <message>
-            <source>Real nodes on loopback, in real time. Other programs join them by address; nothing can be taken back.</source>
-            <translation>回环接口上的真实节点，实时运行。其他程序可按地址加入；任何操作都无法撤销。</translation>
+            <source>Runs real nodes in real time. Anyone on this network can join without a password and send messages. Nodes that join are visible to all other nodes.</source>
+            <translation>实时运行真实节点。此网络中的任何人无需密码即可加入并发送消息。加入的节点对所有其他节点可见。</translation>
         </message>
         <message>
-            <source>Virtual time: pause, step, go back, undo. Nothing here touches a network.</source>
-            <translation>虚拟时间：可暂停、单步、回退、撤销。纯模拟，不产生网络流量。</translation>
+            <source>Runs real nodes in real time on the loopback interface. Other programs on this host can join. Actions cannot be undone.</source>
+            <translation>在回环接口上实时运行真实节点。本机上的其他程序可以加入。操作无法撤销。</translation>
         </message>
         <message>
-            <source>memberlist, such as a Go program</source>
-            <translation>memberlist，例如 Go 程序</translation>
-        </message>
-        <message>
-            <source>Programs from outside speak</source>
-            <translation>外部程序使用的协议</translation>
-        </message>
-        <message>
-            <source>What other programs must speak to join the lab</source>
-            <translation>其他程序加入实验室所须使用的协议</translation>
-        </message>
-        <message>
-            <source>Guests speak</source>
-            <translation>外部程序协议</translation>
-        </message>
-        <message>
-            <source>Programs on this computer</source>
-            <translation>本机上的程序</translation>
-        </message>
-        <message>
-            <source>This network: %1 (%2)</source>
-            <translation>本网络：%1（%2）</translation>
-        </message>
-        <message>
-            <source>Who can join</source>
-            <translation>谁可以加入</translation>
-        </message>
-        <message>
-            <source>None</source>
-            <translation>无</translation>
-        </message>
-        <message>
-            <source>Label</source>
-            <translation>标签（label）</translation>
-        </message>
-        <message>
-            <source>Keeps two labs in one network apart. Serf agents have none.</source>
-            <translation>把同一网络中的两个实验室分开。Serf agent 没有这种标签（label）。</translation>
-        </message>
-        <message>
-            <source>Real nodes, in real time. Whoever is in this network can join, send messages, and is seen by all others. There is no password.</source>
-            <translation>真实节点，实时运行。本网络中的任何人都可以加入、发送消息，并被其他所有成员看到。没有密码。</translation>
+            <source>Runs in virtual time with no network traffic. You can pause, step, rewind and undo.</source>
+            <translation>以虚拟时间运行，不产生网络流量。可以暂停、单步、回退和撤销。</translation>
         </message>
     </context>
     <context>
         <name>DeadlineCard</name>
         <message>
-            <source>alone</source>
-            <translation>无其他确认</translation>
+            <source>0 confirmations</source>
+            <translation>0 个确认</translation>
         </message>
         <message numerus="yes">
-            <source>%n agree(s)</source>
+            <source>%n confirmation(s)</source>
             <translation>
-                <numerusform>另有 %n 个确认</numerusform>
+                <numerusform>%n 个确认</numerusform>
             </translation>
         </message>
         <message>
-            <source>Next deadline</source>
-            <translation>下一个期限</translation>
+            <source>Suspicion timeout</source>
+            <translation>怀疑超时</translation>
         </message>
         <message>
-            <source>Declared dead in %1, unless it refutes that.</source>
-            <translation>%1后将被判定失效，除非它作出反驳。</translation>
+            <source>The node will be declared dead in %1 unless it refutes the suspicion.</source>
+            <translation>该节点若不反驳怀疑，将在 %1后被判定失效。</translation>
         </message>
     </context>
     <context>
@@ -9717,27 +9667,27 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>%1 → %2</translation>
         </message>
         <message>
-            <source>It is not in the air any more.</source>
-            <translation>它已不在传输中。</translation>
+            <source>The message is no longer in flight.</source>
+            <translation>该消息已不在传输中。</translation>
         </message>
         <message>
-            <source>Sent at %1, arrives in %2 ms, %3</source>
-            <translation>发送于 %1，%2 毫秒后到达，%3</translation>
+            <source>Sent at %1, arrives in %2 ms (%3)</source>
+            <translation>发送于 %1，%2 毫秒后到达（%3）</translation>
         </message>
         <message>
-            <source>Single messages can be touched in a simulation only.</source>
-            <translation>只有在模拟中才能改动单条消息。</translation>
+            <source>Individual messages can be dropped or delayed only in a simulation.</source>
+            <translation>只有在模拟中才能丢弃或延迟单条消息。</translation>
         </message>
         <message>
             <source>Close</source>
             <translation>关闭</translation>
         </message>
         <message>
-            <source>Close the message</source>
-            <translation>关闭消息</translation>
+            <source>Close message details</source>
+            <translation>关闭消息详情</translation>
         </message>
         <message>
-            <source>What the message holds</source>
+            <source>Message contents</source>
             <translation>消息内容</translation>
         </message>
         <message>
@@ -9762,7 +9712,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             </translation>
         </message>
         <message>
-            <source>Everybody</source>
+            <source>All nodes</source>
             <translation>所有节点</translation>
         </message>
         <message>
@@ -9770,7 +9720,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>视角节点</translation>
         </message>
         <message>
-            <source>truly: %1</source>
+            <source>actual: %1</source>
             <translation>实际：%1</translation>
         </message>
         <message>
@@ -9786,8 +9736,8 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>恢复</translation>
         </message>
         <message>
-            <source>Ends every cut, partition, slowness and pause</source>
-            <translation>结束所有切断、网络分区、变慢和暂停</translation>
+            <source>Clear all link cuts, partitions, slowdowns and pauses</source>
+            <translation>清除所有链路切断、网络分区、减速和暂停</translation>
         </message>
         <message>
             <source>Pause</source>
@@ -9798,12 +9748,25 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>终止</translation>
         </message>
         <message>
-            <source>%1 runs at incarnation %2 with the health score %3.</source>
+            <source>Links: %1</source>
+            <translation>链路：%1</translation>
+        </message>
+        <message>
+            <source>%1 is running with health score %2, but is not in the viewpoint&apos;s member list.</source>
+            <translation>%1 正在运行，健康分为 %2，但不在视角节点的成员表中。</translation>
+        </message>
+        <message>
+            <source>%1 has incarnation %2 and health score %3.</source>
             <translation>%1 的 incarnation 为 %2，健康分为 %3。</translation>
         </message>
         <message>
-            <source> It probes %1.</source>
-            <translation>它正在探测 %1。</translation>
+            <source> Probe target: %1.</source>
+            <translation>探测目标：%1。</translation>
+        </message>
+        <message>
+            <source>Keyring: %1</source>
+            <comment>primary key 2, keys 1 and 2 installed</comment>
+            <translation>密钥环：%1</translation>
         </message>
         <message>
             <source>Selected node</source>
@@ -9814,25 +9777,12 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>切断…</translation>
         </message>
         <message>
-            <source>Cut</source>
-            <translation>切断</translation>
+            <source>Cut link</source>
+            <translation>切断链路</translation>
         </message>
         <message>
-            <source>Everything that can be done to it</source>
-            <translation>可对其进行的所有操作</translation>
-        </message>
-        <message>
-            <source>Links: %1</source>
-            <translation>链路：%1</translation>
-        </message>
-        <message>
-            <source>%1 runs with the health score %2, and the viewpoint does not list it.</source>
-            <translation>%1 正在运行，健康分为 %2；视角节点没有列出它。</translation>
-        </message>
-        <message>
-            <source>It %1.</source>
-            <comment>writes with key 2, reads 1 and 2</comment>
-            <translation>它%1。</translation>
+            <source>More actions</source>
+            <translation>更多操作</translation>
         </message>
     </context>
     <context>
@@ -9850,7 +9800,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>间接探测</translation>
         </message>
         <message>
-            <source>Probe by TCP</source>
+            <source>TCP probe</source>
             <translation>TCP 探测</translation>
         </message>
         <message>
@@ -9866,7 +9816,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>反驳</translation>
         </message>
         <message>
-            <source>Death</source>
+            <source>Declared dead</source>
             <translation>判定失效</translation>
         </message>
         <message>
@@ -9890,62 +9840,66 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>推拉同步</translation>
         </message>
         <message>
-            <source>Forgetting</source>
-            <translation>遗忘</translation>
+            <source>Reap</source>
+            <translation>清除</translation>
         </message>
     </context>
     <context>
         <name>DecisionList</name>
         <message>
-            <source>Nothing has been decided yet.</source>
-            <translation>尚未作出任何判断。</translation>
+            <source>No decisions yet.</source>
+            <translation>暂无决策记录。</translation>
         </message>
         <message>
-            <source>Nothing has been decided about %1 lately.</source>
-            <translation>最近没有对 %1 作出判断。</translation>
+            <source>No recent decisions for %1.</source>
+            <translation>最近没有与 %1 相关的决策。</translation>
         </message>
         <message>
-            <source>%1 has decided nothing about %2 lately.</source>
-            <translation>%1 最近没有对 %2 作出判断。</translation>
+            <source>No recent decisions by %1 about %2.</source>
+            <translation>%1 最近没有关于 %2 的决策。</translation>
         </message>
         <message>
             <source>%1, %2</source>
             <translation>%1，%2</translation>
         </message>
         <message>
-            <source>Why</source>
-            <translation>原因</translation>
+            <source>Nothing to copy</source>
+            <translation>没有可复制的内容</translation>
         </message>
         <message>
-            <source>What was decided, and why</source>
-            <translation>作出的判断及原因</translation>
+            <source>Decision log</source>
+            <translation>决策日志</translation>
         </message>
         <message>
-            <source>Copy these sentences</source>
-            <translation>复制这些语句</translation>
+            <source>Decision log entries</source>
+            <translation>决策日志条目</translation>
         </message>
         <message>
-            <source>There is nothing to copy yet</source>
-            <translation>还没有可以复制的内容</translation>
+            <source>Copy decision log</source>
+            <translation>复制决策日志</translation>
         </message>
     </context>
     <context>
         <name>LessonCard</name>
         <message>
-            <source>Show the lesson</source>
+            <source>Expand lesson</source>
             <translation>展开课程</translation>
         </message>
         <message>
-            <source>Fold the lesson</source>
+            <source>Collapse lesson</source>
             <translation>折叠课程</translation>
+        </message>
+        <message>
+            <source>Lesson complete</source>
+            <translation>本课已完成</translation>
         </message>
         <message>
             <source>Step %1 of %2</source>
             <translation>第 %1 步，共 %2 步</translation>
         </message>
         <message>
-            <source>The lesson begins when the lab runs.</source>
-            <translation>运行实验后本课开始。</translation>
+            <source>Run the simulation to start the lesson.</source>
+            <translation>运行模拟以开始本课。</translation>
         </message>
         <message numerus="yes">
             <source>and %n more</source>
@@ -9954,73 +9908,35 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             </translation>
         </message>
         <message>
-            <source>The whole lesson</source>
-            <translation>本课全文</translation>
+            <source>Lesson transcript</source>
+            <translation>课程文稿</translation>
         </message>
         <message>
             <source>Lesson</source>
             <translation>课程</translation>
         </message>
         <message>
-            <source>Show as text</source>
-            <translation>以文本显示</translation>
+            <source>Show transcript</source>
+            <translation>显示文稿</translation>
         </message>
         <message>
-            <source>The lesson is over; the lab can run on</source>
-            <translation>本课结束；实验可以继续</translation>
+            <source>Auto-play</source>
+            <translation>自动播放</translation>
         </message>
         <message>
-            <source>at %1: %2</source>
-            <translation>%1时：%2</translation>
+            <source>Play without pausing at captions</source>
+            <translation>播放时不在每条讲解处暂停</translation>
         </message>
         <message>
-            <source>%1 of %2 held, %3</source>
-            <translation>已验证 %1/%2，%3</translation>
+            <source>Continue</source>
+            <translation>继续</translation>
         </message>
     </context>
     <context>
         <name>LessonText</name>
         <message>
-            <source>everybody</source>
-            <translation>所有节点</translation>
-        </message>
-        <message>
-            <source>Everybody lists exactly those that run</source>
-            <translation>所有节点列出的恰好是正在运行的节点</translation>
-        </message>
-        <message>
-            <source>Not everybody lists exactly those that run</source>
-            <translation>并非所有节点列出的都恰好是正在运行的节点</translation>
-        </message>
-        <message>
-            <source>%1 is %2 for %3</source>
-            <translation>在 %3 看来，%1 处于“%2”状态</translation>
-        </message>
-        <message>
-            <source>%1 was %2 for a time</source>
-            <translation>%1 曾处于“%2”状态</translation>
-        </message>
-        <message>
-            <source>%1 was never %2</source>
-            <translation>%1 从未处于“%2”状态</translation>
-        </message>
-        <message>
-            <source>%1 knows the metadata of %2: &quot;%3&quot;</source>
-            <translation>%1 知道 %2 的元数据：“%3”</translation>
-        </message>
-        <message>
-            <source>Nobody that runs was declared dead</source>
-            <translation>没有正在运行的节点被判定失效</translation>
-        </message>
-        <message numerus="yes">
-            <source>Deaths declared of nodes that run: at most %n</source>
-            <translation>
-                <numerusform>误判运行中的节点失效：最多 %n 次</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>%1 got the message &quot;%2&quot;</source>
-            <translation>%1 收到了消息“%2”</translation>
+            <source>When %1 becomes %2</source>
+            <translation>当 %1 变为“%2”时</translation>
         </message>
         <message>
             <source>%1  %2</source>
@@ -10035,109 +9951,59 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>    - %1</translation>
         </message>
         <message>
-            <source>%1  Checked: %2</source>
-            <translation>%1  检验：%2</translation>
-        </message>
-        <message>
-            <source>At the end: %1</source>
-            <translation>结束时：%1</translation>
-        </message>
-        <message numerus="yes">
-            <source>Deaths declared of nodes that run: at least %n</source>
-            <translation>
-                <numerusform>误判运行中的节点失效：至少 %n 次</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>%1 knows %2 at incarnation %3</source>
-            <translation>在 %1 看来，%2 的 incarnation 为 %3</translation>
-        </message>
-        <message>
-            <source>%1 was the first to probe %2 in vain</source>
-            <translation>最先探测 %2 而得不到应答的是 %1</translation>
-        </message>
-        <message>
-            <source>%1 of %2 helpers sent a nack about %3</source>
-            <translation>%2 个协助节点中有 %1 个就 %3 发来否定应答（nack）</translation>
-        </message>
-        <message>
-            <source>The health score of %1 is %2 or more</source>
-            <translation>%1 的健康分不低于 %2</translation>
-        </message>
-        <message>
-            <source>The health score of %1 is %2</source>
-            <translation>%1 的健康分是 %2</translation>
-        </message>
-        <message>
-            <source>%1 runs</source>
-            <translation>%1 正在运行</translation>
-        </message>
-        <message>
-            <source>When %1 is %2</source>
-            <translation>当 %1 处于“%2”状态时</translation>
-        </message>
-        <message>
             <source>      %1</source>
             <translation>      %1</translation>
         </message>
         <message>
-            <source>Now you: %1</source>
-            <translation>轮到你了：%1</translation>
-        </message>
-        <message>
-            <source>Nobody lists %1</source>
-            <translation>没有节点列出 %1</translation>
-        </message>
-        <message>
-            <source>%1 is not listed by %2</source>
-            <translation>%2 没有列出 %1</translation>
+            <source>Exercise: %1</source>
+            <translation>练习：%1</translation>
         </message>
     </context>
     <context>
         <name>TraceText</name>
         <message>
-            <source>%1, lost</source>
-            <translation>%1，丢失</translation>
+            <source>%1 (lost)</source>
+            <translation>%1（丢失）</translation>
         </message>
         <message>
             <source>suspects %1</source>
             <translation>怀疑 %1</translation>
         </message>
         <message>
-            <source>holds %1 for dead</source>
-            <translation>认为 %1 失效</translation>
+            <source>marks %1 as dead</source>
+            <translation>将 %1 标记为失效</translation>
         </message>
         <message>
-            <source>knows that %1 left</source>
-            <translation>得知 %1 已离开</translation>
+            <source>marks %1 as left</source>
+            <translation>将 %1 标记为已离开</translation>
         </message>
         <message>
-            <source>refutes, incarnation %1</source>
-            <translation>反驳，incarnation %1</translation>
+            <source>refutes (incarnation %1)</source>
+            <translation>反驳（incarnation %1）</translation>
         </message>
         <message>
-            <source>%1, %2, lost</source>
-            <translation>%1，%2，丢失</translation>
+            <source>%1, %2 (lost)</source>
+            <translation>%1，%2（丢失）</translation>
         </message>
         <message>
-            <source>%1 is %2, incarnation %3</source>
-            <translation>%1 %2，incarnation %3</translation>
+            <source>%1 is %2 (incarnation %3)</source>
+            <translation>%1 %2（incarnation %3）</translation>
         </message>
         <message>
-            <source>It says: %1</source>
-            <translation>内容：%1</translation>
+            <source>Update: %1</source>
+            <translation>更新：%1</translation>
         </message>
         <message>
-            <source>sent at %1</source>
+            <source>Sent at %1</source>
             <translation>发送于 %1</translation>
         </message>
         <message>
-            <source>never arrived</source>
-            <translation>未到达</translation>
+            <source>Lost in transit</source>
+            <translation>传输中丢失</translation>
         </message>
         <message>
-            <source>arrives at %1, after %2 ms</source>
-            <translation>到达于 %1，历时 %2 毫秒</translation>
+            <source>Arrives at %1 (latency %2 ms)</source>
+            <translation>到达于 %1（延迟 %2 毫秒）</translation>
         </message>
         <message>
             <source>unknown</source>
@@ -10148,7 +10014,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>%2 起%1</translation>
         </message>
         <message>
-            <source>truly %1 from %2</source>
+            <source>actually %1 from %2</source>
             <translation>%2 起实际%1</translation>
         </message>
         <message>
@@ -10156,40 +10022,40 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>%1：%2</translation>
         </message>
         <message>
-            <source>%1 is suspected and refutes it with incarnation %2.</source>
+            <source>%1 was suspected and refuted the suspicion with incarnation %2.</source>
             <translation>%1 被怀疑，并以 incarnation %2 反驳。</translation>
         </message>
         <message>
-            <source>%1 probes %2: no answer by any road in %3.</source>
-            <translation>%1 探测 %2：%3 内任何途径都没有应答。</translation>
+            <source>%1 probed %2 and received no ack on any path within %3.</source>
+            <translation>%1 探测了 %2，但 %3内未从任何路径收到应答。</translation>
         </message>
         <message numerus="yes">
-            <source>Up to %n node(s) doubt %1 here.</source>
+            <source>%n node(s) report %1 as dead in this time range.</source>
             <translation>
-                <numerusform>此时段内最多有 %n 个节点怀疑 %1。</numerusform>
+                <numerusform>此时间范围内有 %n 个节点将 %1 标记为失效。</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Up to %n node(s) suspect %1 in this time range.</source>
+            <translation>
+                <numerusform>此时间范围内最多有 %n 个节点怀疑 %1。</numerusform>
             </translation>
         </message>
         <message>
-            <source>Nobody doubts %1 here.</source>
-            <translation>此时段内没有节点怀疑 %1。</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n node(s) hold %1 for dead here.</source>
-            <translation>
-                <numerusform>此时段内有 %n 个节点认为 %1 已失效。</numerusform>
-            </translation>
+            <source>No node suspects %1 in this time range.</source>
+            <translation>此时间范围内没有节点怀疑 %1。</translation>
         </message>
     </context>
     <context>
         <name>SuspicionChart</name>
         <message>
-            <source>How many nodes doubt it</source>
-            <translation>有多少节点怀疑它</translation>
+            <source>Suspicion chart</source>
+            <translation>怀疑趋势图</translation>
         </message>
         <message numerus="yes">
-            <source>At most %n node(s) at once.</source>
+            <source>Peak: %n node(s)</source>
             <translation>
-                <numerusform>同时最多 %n 个节点。</numerusform>
+                <numerusform>峰值：%n 个节点</numerusform>
             </translation>
         </message>
     </context>
@@ -10203,105 +10069,109 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
     <context>
         <name>SpaceTimeFilter</name>
         <message>
-            <source>Show messages: %1</source>
+            <source>Show %1 messages</source>
             <translation>显示消息：%1</translation>
         </message>
     </context>
     <context>
         <name>SpaceTimeLegend</name>
         <message>
-            <source>believes %1 alive</source>
-            <translation>认为 %1 存活</translation>
+            <source>reports %1 as alive</source>
+            <translation>将 %1 标记为存活</translation>
         </message>
         <message>
-            <source>believes %1 suspect</source>
-            <translation>认为 %1 可疑</translation>
+            <source>reports %1 as suspect</source>
+            <translation>将 %1 标记为可疑</translation>
         </message>
         <message>
-            <source>believes %1 dead</source>
-            <translation>认为 %1 失效</translation>
+            <source>reports %1 as dead</source>
+            <translation>将 %1 标记为失效</translation>
         </message>
         <message>
-            <source>carries the doubt</source>
-            <translation>携带怀疑的消息</translation>
+            <source>suspect message</source>
+            <translation>suspect（可疑）消息</translation>
         </message>
         <message>
-            <source>carries the death</source>
-            <translation>携带失效的消息</translation>
+            <source>dead message</source>
+            <translation>dead（失效）消息</translation>
         </message>
         <message>
-            <source>carries that it lives</source>
-            <translation>携带存活的消息</translation>
+            <source>alive message</source>
+            <translation>alive（存活）消息</translation>
         </message>
         <message>
-            <source>lost</source>
-            <translation>丢失</translation>
+            <source>lost message</source>
+            <translation>丢失的消息</translation>
         </message>
         <message>
-            <source>cut off or not running</source>
-            <translation>被隔断或未运行</translation>
+            <source>isolated or not running</source>
+            <translation>已隔离或未运行</translation>
         </message>
         <message>
-            <source>a probe that failed</source>
-            <translation>失败的一次探测</translation>
+            <source>failed probe</source>
+            <translation>失败的探测</translation>
         </message>
         <message>
-            <source>Key</source>
+            <source>Legend</source>
             <translation>图例</translation>
         </message>
     </context>
     <context>
         <name>SpaceTimeSidePanel</name>
         <message>
-            <source>nodes that believe %1 suspect (dashed: dead)</source>
-            <translation>认为 %1 可疑的节点数（虚线：失效）</translation>
+            <source>Nodes that report %1 as suspect (solid) or dead (dashed)</source>
+            <translation>将 %1 标记为可疑（实线）或失效（虚线）的节点数</translation>
         </message>
         <message>
-            <source>What happens</source>
-            <translation>发生了什么</translation>
+            <source>Trace details</source>
+            <translation>跟踪详情</translation>
         </message>
         <message>
-            <source>Step by step; Enter goes to that moment</source>
-            <translation>逐步列出；按 Enter 转到该时刻</translation>
+            <source>Trace events</source>
+            <translation>跟踪事件</translation>
         </message>
         <message>
-            <source>Enter or a double click goes to that moment.</source>
-            <translation>按 Enter 或双击转到该时刻。</translation>
+            <source>Double-click an event or press Enter to go to its time.</source>
+            <translation>双击事件或按 Enter 可跳转到对应时刻。</translation>
         </message>
         <message>
-            <source>Key</source>
+            <source>Suspicion over time</source>
+            <translation>怀疑随时间的变化</translation>
+        </message>
+        <message>
+            <source>Legend</source>
             <translation>图例</translation>
         </message>
         <message>
-            <source>To the last doubt</source>
+            <source>Go to last suspicion</source>
             <translation>转到最近一次怀疑</translation>
-        </message>
-        <message>
-            <source>Doubt over time</source>
-            <translation>怀疑随时间的变化</translation>
         </message>
     </context>
     <context>
         <name>SpaceTimeView</name>
         <message>
-            <source>A diagram is told by running a simulation again, which real sockets cannot do. The map shows what is happening now.</source>
-            <translation>时空图要靠重新运行模拟得出，真实套接字做不到。节点图显示当前情况。</translation>
+            <source>The space-time diagram is available only in a simulation, because a live lab cannot be replayed. Use the map to see current activity.</source>
+            <translation>实时实验室无法重放，因此时空图仅在模拟中可用。请在节点图中查看当前活动。</translation>
         </message>
         <message>
-            <source>The cluster is being made.</source>
-            <translation>正在创建集群。</translation>
+            <source>Creating the cluster…</source>
+            <translation>正在创建集群…</translation>
         </message>
         <message>
-            <source>Nothing has happened yet. Let the simulation run, and every message and every change of belief is drawn here.</source>
-            <translation>还没有发生任何事。让模拟运行起来，每条消息和每次看法变化都会画在这里。</translation>
+            <source>Replaying the run to collect messages and state changes…</source>
+            <translation>正在重放运行以收集消息和状态变化…</translation>
         </message>
         <message>
-            <source>%1 shown</source>
-            <translation>显示 %1</translation>
+            <source>No events yet. Run the simulation to see messages and state changes here.</source>
+            <translation>暂无事件。运行模拟后，此处将显示消息和状态变化。</translation>
         </message>
         <message>
-            <source>running again, %1 %</source>
-            <translation>正在重新运行，%1 %</translation>
+            <source>Time range: %1</source>
+            <translation>时间范围：%1</translation>
+        </message>
+        <message>
+            <source>replaying (%1%)</source>
+            <translation>正在重放（%1%）</translation>
         </message>
         <message numerus="yes">
             <source>%n message(s)</source>
@@ -10310,25 +10180,39 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             </translation>
         </message>
         <message numerus="yes">
-            <source>%n more had no room</source>
+            <source>%n more omitted (trace limit)</source>
             <translation>
-                <numerusform>另有 %n 条放不下</numerusform>
+                <numerusform>另有 %n 条已省略（超出跟踪上限）</numerusform>
             </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n hidden for readability</source>
+            <translation>
+                <numerusform>为便于查看，已隐藏 %n 条</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Already following the current time</source>
+            <translation>已在跟随当前时刻</translation>
+        </message>
+        <message>
+            <source>Go to current time (Home)</source>
+            <translation>转到当前时刻（Home）</translation>
         </message>
         <message>
             <source>%1 s</source>
             <translation>%1 秒</translation>
         </message>
         <message>
-            <source>Those that took part</source>
-            <translation>参与的节点</translation>
+            <source>Involved nodes</source>
+            <translation>相关节点</translation>
         </message>
         <message>
-            <source>%1 of %2 lanes</source>
+            <source>%1 of %2 nodes</source>
             <translation>%2 个节点中的 %1 个</translation>
         </message>
         <message>
-            <source>All %1 lanes</source>
+            <source>All %1 nodes</source>
             <translation>全部 %1 个节点</translation>
         </message>
         <message>
@@ -10336,46 +10220,28 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>时空图</translation>
         </message>
         <message>
-            <source>Belief about</source>
-            <translation>看法对象</translation>
+            <source>State of</source>
+            <translation>目标节点</translation>
         </message>
         <message>
-            <source>About whom beliefs are shown</source>
-            <translation>显示关于谁的看法</translation>
+            <source>Node to trace</source>
+            <translation>要跟踪的节点</translation>
         </message>
         <message>
-            <source>Which nodes have a lane</source>
-            <translation>图中显示哪些节点</translation>
+            <source>Nodes to show</source>
+            <translation>要显示的节点</translation>
         </message>
         <message>
-            <source>How much time is shown</source>
-            <translation>显示多长时间</translation>
+            <source>Time range</source>
+            <translation>时间范围</translation>
         </message>
         <message>
-            <source>Back to the present (Home)</source>
-            <translation>回到当前时刻（Home）</translation>
-        </message>
-        <message>
-            <source>Back to the present</source>
-            <translation>回到当前时刻</translation>
+            <source>Go to current time</source>
+            <translation>转到当前时刻</translation>
         </message>
         <message>
             <source>Run</source>
             <translation>运行</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n of them not drawn, for clearness</source>
-            <translation>
-                <numerusform>为清晰起见，其中 %n 条未画出</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>The run is gone through again for what was said and believed.</source>
-            <translation>正在重新执行这次运行，以找出各节点说过什么、认为过什么。</translation>
-        </message>
-        <message>
-            <source>This is the present</source>
-            <translation>这里就是当前时刻</translation>
         </message>
     </context>
     <context>
@@ -10385,173 +10251,209 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>%1 秒</translation>
         </message>
         <message>
-            <source>%1 probes, %2</source>
-            <translation>%1 探测，%2</translation>
+            <source>Probe by %1 (%2)</source>
+            <translation>%1 的探测（%2）</translation>
         </message>
     </context>
     <context>
         <name>FaultFormatter</name>
         <message>
-            <source>; </source>
-            <translation>；</translation>
-        </message>
-        <message>
-            <source>%1 is killed</source>
+            <source>%1 killed</source>
             <translation>%1 被终止</translation>
         </message>
         <message>
-            <source>%1 is paused</source>
+            <source>%1 paused</source>
             <translation>%1 被暂停</translation>
         </message>
         <message>
-            <source>%1 is resumed</source>
+            <source>%1 resumed</source>
             <translation>%1 恢复运行</translation>
         </message>
         <message>
-            <source>%1 is restarted at a new address</source>
-            <translation>%1 在新地址重启</translation>
+            <source>%1 restarted with a new address</source>
+            <translation>%1 以新地址重启</translation>
         </message>
         <message>
-            <source>%1 is restarted</source>
+            <source>%1 restarted</source>
             <translation>%1 重启</translation>
         </message>
         <message>
-            <source>%1 is told to leave</source>
-            <translation>%1 被要求离开</translation>
+            <source>graceful leave of %1</source>
+            <translation>%1 正常离开</translation>
         </message>
         <message>
-            <source>%1 is slowed</source>
+            <source>outbound traffic blocked</source>
+            <translation>出站流量已阻止</translation>
+        </message>
+        <message>
+            <source>outbound traffic allowed</source>
+            <translation>出站流量已放行</translation>
+        </message>
+        <message>
+            <source>UDP blocked</source>
+            <translation>UDP 已阻止</translation>
+        </message>
+        <message>
+            <source>TCP blocked</source>
+            <translation>TCP 已阻止</translation>
+        </message>
+        <message>
+            <source>UDP allowed</source>
+            <translation>UDP 已放行</translation>
+        </message>
+        <message>
+            <source>TCP allowed</source>
+            <translation>TCP 已放行</translation>
+        </message>
+        <message>
+            <source>file descriptors exhausted on %1</source>
+            <translation>%1 的文件描述符耗尽</translation>
+        </message>
+        <message>
+            <source>gossip stalled on %1</source>
+            <translation>%1 的 Gossip 停滞</translation>
+        </message>
+        <message>
+            <source>partial failure cleared on %1</source>
+            <translation>%1 的部分故障已清除</translation>
+        </message>
+        <message>
+            <source>%1 slowed down</source>
             <translation>%1 变慢</translation>
         </message>
         <message>
-            <source>%1 is at full speed again</source>
-            <translation>%1 恢复全速</translation>
+            <source>%1 restored to normal speed</source>
+            <translation>%1 恢复正常速度</translation>
         </message>
         <message>
-            <source>%1 stutters</source>
-            <translation>%1 反复卡住</translation>
+            <source>periodic stalls started on %1</source>
+            <translation>%1 开始周期性停顿</translation>
         </message>
         <message>
-            <source>%1 stutters no more</source>
-            <translation>%1 不再反复卡住</translation>
+            <source>periodic stalls stopped on %1</source>
+            <translation>%1 停止周期性停顿</translation>
         </message>
         <message>
-            <source>nothing passes from %1 to %2</source>
-            <translation>%1 到 %2 不通</translation>
+            <source>one-way link cut from %1 to %2</source>
+            <translation>从 %1 到 %2 的链路被单向切断</translation>
         </message>
         <message>
-            <source>%1 and %2 are cut apart</source>
-            <translation>%1 与 %2 之间被切断</translation>
+            <source>link cut between %1 and %2</source>
+            <translation>%1 与 %2 之间的链路被切断</translation>
         </message>
         <message>
-            <source>the cut between %1 and %2 is mended</source>
-            <translation>%1 与 %2 之间恢复连通</translation>
+            <source>link restored between %1 and %2</source>
+            <translation>%1 与 %2 之间的链路已恢复</translation>
         </message>
         <message>
-            <source>the partition ends</source>
-            <translation>网络分区结束</translation>
+            <source>partition removed</source>
+            <translation>网络分区已解除</translation>
         </message>
         <message>
-            <source>a partition</source>
-            <translation>网络分区</translation>
+            <source>partition created</source>
+            <translation>网络分区已创建</translation>
         </message>
         <message>
-            <source>everything is healed</source>
-            <translation>全部恢复</translation>
+            <source>network and nodes healed</source>
+            <translation>网络和节点已恢复</translation>
         </message>
         <message>
-            <source>%1 % loss</source>
+            <source>%1% packet loss</source>
             <translation>丢包 %1%</translation>
         </message>
         <message>
-            <source>no loss</source>
-            <translation>不丢包</translation>
+            <source>no packet loss</source>
+            <translation>无丢包</translation>
         </message>
         <message>
-            <source>another latency</source>
-            <translation>改变延迟</translation>
+            <source>latency changed</source>
+            <translation>延迟已更改</translation>
         </message>
         <message>
-            <source>%1 % duplicates</source>
+            <source>%1% duplication</source>
             <translation>重复 %1%</translation>
         </message>
         <message>
-            <source>no duplicates</source>
-            <translation>不重复</translation>
+            <source>no duplication</source>
+            <translation>无重复</translation>
         </message>
         <message>
-            <source>%1 % reordered</source>
+            <source>%1% reordering</source>
             <translation>乱序 %1%</translation>
         </message>
         <message>
-            <source>nothing reordered</source>
-            <translation>不乱序</translation>
+            <source>no reordering</source>
+            <translation>无乱序</translation>
         </message>
         <message>
-            <source>a node is added</source>
-            <translation>添加一个节点</translation>
+            <source>node added</source>
+            <translation>已添加节点</translation>
         </message>
         <message>
-            <source>%1 is added</source>
-            <translation>添加 %1</translation>
+            <source>%1 added</source>
+            <translation>已添加 %1</translation>
         </message>
         <message>
-            <source>%1 joins others</source>
-            <translation>%1 对其他节点执行 join</translation>
+            <source>join started by %1</source>
+            <translation>%1 发起加入</translation>
         </message>
         <message>
-            <source>%1 tells all: %2</source>
+            <source>broadcast from %1: %2</source>
             <translation>%1 广播：%2</translation>
         </message>
         <message>
-            <source>%1 sends %2 a message</source>
+            <source>message sent from %1 to %2</source>
             <translation>%1 向 %2 发送消息</translation>
         </message>
         <message>
-            <source>%1 changes its metadata</source>
+            <source>metadata changed on %1</source>
             <translation>%1 更改元数据</translation>
         </message>
         <message>
-            <source>%1 learns a key</source>
-            <translation>%1 得到一个密钥</translation>
+            <source>key installed on %1</source>
+            <translation>%1 安装密钥</translation>
         </message>
         <message>
-            <source>%1 writes with another key</source>
-            <translation>%1 改用另一个密钥</translation>
+            <source>primary key changed on %1</source>
+            <translation>%1 更换主密钥</translation>
         </message>
         <message>
-            <source>%1 forgets a key</source>
-            <translation>%1 删除一个密钥</translation>
+            <source>key removed from %1</source>
+            <translation>%1 移除密钥</translation>
         </message>
         <message>
             <source>node %1</source>
             <translation>节点 %1</translation>
         </message>
         <message>
-            <source>everywhere: %1</source>
+            <source>all links: %1</source>
             <translation>所有链路：%1</translation>
         </message>
         <message>
-            <source>at %1: %2</source>
-            <translation>%1 处：%2</translation>
+            <source>links of %1: %2</source>
+            <translation>%1 的链路：%2</translation>
         </message>
         <message>
-            <source>between %1 and %2: %3</source>
-            <translation>%1 与 %2 之间：%3</translation>
+            <source>link between %1 and %2: %3</source>
+            <translation>%1 与 %2 之间的链路：%3</translation>
         </message>
         <message>
-            <source>a message is held back for %1 ms</source>
-            <translation>一条消息被延迟 %1 毫秒</translation>
+            <source>message delayed by %1 ms</source>
+            <translation>消息被延迟 %1 毫秒</translation>
         </message>
         <message>
-            <source>a message is dropped</source>
-            <translation>一条消息被丢弃</translation>
+            <source>message dropped</source>
+            <translation>消息被丢弃</translation>
         </message>
         <message numerus="yes">
             <source>and %n more</source>
             <translation>
                 <numerusform>以及另外 %n 项</numerusform>
             </translation>
+        </message>
+        <message>
+            <source>; </source>
+            <translation>；</translation>
         </message>
         <message>
             <source>latency %1 to %2 ms</source>
@@ -10572,69 +10474,45 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             </translation>
         </message>
         <message numerus="yes">
-            <source>%n link(s) or node(s) with other links</source>
+            <source>%n link override(s)</source>
             <translation>
-                <numerusform>%n 处链路状况不同</numerusform>
+                <numerusform>%n 项自定义链路设置</numerusform>
             </translation>
         </message>
         <message>
-            <source>%1 hears nothing of it</source>
-            <translation>%1 收不到它的消息</translation>
+            <source>traffic to %1 blocked</source>
+            <translation>发往 %1 的流量被阻止</translation>
         </message>
         <message>
-            <source>it hears nothing of %1</source>
-            <translation>它收不到 %1 的消息</translation>
+            <source>traffic from %1 blocked</source>
+            <translation>来自 %1 的流量被阻止</translation>
         </message>
         <message>
-            <source>cut from %1</source>
-            <translation>与 %1 切断</translation>
+            <source>cut off from %1</source>
+            <translation>与 %1 的链路被切断</translation>
         </message>
         <message>
             <source>to %1: %2</source>
             <translation>到 %1：%2</translation>
         </message>
-        <message>
-            <source>nothing may be sent</source>
-            <translation>禁止发送</translation>
-        </message>
-        <message>
-            <source>all may be sent</source>
-            <translation>允许发送</translation>
-        </message>
-        <message>
-            <source>UDP is blocked</source>
-            <translation>UDP 被阻断</translation>
-        </message>
-        <message>
-            <source>TCP is blocked</source>
-            <translation>TCP 被阻断</translation>
-        </message>
-        <message>
-            <source>UDP passes</source>
-            <translation>UDP 恢复通行</translation>
-        </message>
-        <message>
-            <source>TCP passes</source>
-            <translation>TCP 恢复通行</translation>
-        </message>
-        <message>
-            <source>%1 has no file handles left</source>
-            <translation>%1 的文件句柄已耗尽</translation>
-        </message>
-        <message>
-            <source>the gossip of %1 is stuck</source>
-            <translation>%1 的 Gossip 已卡住</translation>
-        </message>
-        <message>
-            <source>%1 works again</source>
-            <translation>%1 恢复正常</translation>
-        </message>
     </context>
     <context>
         <name>LabMenu</name>
         <message>
-            <source>Real sockets go by the clock: nothing can be stopped, stepped or taken back.</source>
-            <translation>真实套接字按时钟运行：不能停止、单步或倒退。</translation>
+            <source>A live lab runs in real time and cannot be paused, stepped or rewound.</source>
+            <translation>实时实验室按真实时间运行，无法暂停、单步执行或回退。</translation>
+        </message>
+        <message>
+            <source>The lab has stopped.</source>
+            <translation>实验室已停止。</translation>
+        </message>
+        <message>
+            <source>No lab is open</source>
+            <translation>没有打开的实验室</translation>
+        </message>
+        <message>
+            <source>Already at the start of the run</source>
+            <translation>已位于运行的起点</translation>
         </message>
         <message>
             <source>&amp;Pause</source>
@@ -10649,16 +10527,16 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>实验室(&amp;L)</translation>
         </message>
         <message>
-            <source>Step one &amp;event</source>
-            <translation>前进一个事件(&amp;E)</translation>
+            <source>Step to next &amp;event</source>
+            <translation>前进到下一个事件(&amp;E)</translation>
         </message>
         <message>
-            <source>Step one probe pe&amp;riod</source>
+            <source>Step one probe &amp;interval</source>
             <translation>前进一个探测周期(&amp;I)</translation>
         </message>
         <message>
-            <source>Step one &amp;gossip tick</source>
-            <translation>前进一个 Gossip 周期(&amp;G)</translation>
+            <source>Step one &amp;gossip interval</source>
+            <translation>前进一个 gossip 周期(&amp;G)</translation>
         </message>
         <message>
             <source>Step &amp;back one event</source>
@@ -10672,25 +10550,13 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <source>Faults</source>
             <translation>故障</translation>
         </message>
-        <message>
-            <source>The lab has ended.</source>
-            <translation>实验已结束。</translation>
-        </message>
-        <message>
-            <source>No lab is open</source>
-            <translation>没有打开的实验室</translation>
-        </message>
-        <message>
-            <source>Nothing has happened yet</source>
-            <translation>还没有发生任何事</translation>
-        </message>
     </context>
     <context>
         <name>AlertPolicy</name>
         <message numerus="yes">
-            <source>%n member(s) are suspected to be dead</source>
+            <source>%n node(s) suspected of failure</source>
             <translation>
-                <numerusform>%n 个成员可疑</numerusform>
+                <numerusform>%n 个节点被怀疑失效</numerusform>
             </translation>
         </message>
         <message numerus="yes">
@@ -10715,7 +10581,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>失效</translation>
         </message>
         <message>
-            <source>return</source>
+            <source>recovered</source>
             <translation>恢复</translation>
         </message>
         <message>
@@ -10735,8 +10601,8 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>更新</translation>
         </message>
         <message>
-            <source>move</source>
-            <translation>迁移</translation>
+            <source>moved</source>
+            <translation>地址变更</translation>
         </message>
         <message>
             <source>restart</source>
@@ -10747,21 +10613,21 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>诊断</translation>
         </message>
         <message>
-            <source>over</source>
-            <translation>已结束</translation>
+            <source>resolved</source>
+            <translation>已解决</translation>
         </message>
         <message>
-            <source>blind</source>
-            <translation>失联</translation>
+            <source>offline</source>
+            <translation>连接中断</translation>
         </message>
         <message>
-            <source>sees again</source>
-            <translation>恢复联系</translation>
+            <source>reconnected</source>
+            <translation>连接恢复</translation>
         </message>
         <message>
-            <source>all together</source>
-            <comment>whose word it is: that of all members</comment>
-            <translation>综合所有成员</translation>
+            <source>diagnosis</source>
+            <comment>event source: derived from all member views</comment>
+            <translation>诊断</translation>
         </message>
     </context>
     <context>
@@ -10775,12 +10641,12 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>警告</translation>
         </message>
         <message>
-            <source>Note</source>
-            <translation>提示</translation>
+            <source>Info</source>
+            <translation>信息</translation>
         </message>
         <message>
-            <source>All is well</source>
-            <translation>一切正常</translation>
+            <source>Healthy</source>
+            <translation>健康</translation>
         </message>
         <message>
             <source>as of %1</source>
@@ -10791,13 +10657,13 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>自 %1 起</translation>
         </message>
         <message>
-            <source>no answer</source>
-            <translation>无应答</translation>
+            <source>connection lost</source>
+            <translation>连接中断</translation>
         </message>
         <message numerus="yes">
-            <source>split in %n</source>
+            <source>%n partition(s)</source>
             <translation>
-                <numerusform>分裂为 %n 组</numerusform>
+                <numerusform>%n 个分区</numerusform>
             </translation>
         </message>
         <message numerus="yes">
@@ -10829,11 +10695,11 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         <name>DesktopAlerts</name>
         <message>
             <source>%1, %2</source>
-            <comment>2 dead, prod</comment>
+            <comment>status summary and cluster name, e.g. 2 dead, prod</comment>
             <translation>%1，%2</translation>
         </message>
         <message>
-            <source>Show the window</source>
+            <source>Show window</source>
             <translation>显示窗口</translation>
         </message>
     </context>
@@ -10847,12 +10713,24 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
     <context>
         <name>FindingCard</name>
         <message>
-            <source>%1, since %2, for %3</source>
-            <translation>%1，自 %2 起，已持续 %3</translation>
+            <source>%1 · Active since %2 (%3)</source>
+            <translation>%1 · 开始时间：%2 · 持续时间：%3</translation>
         </message>
         <message>
-            <source>%1, over: from %2 to %3, for %4</source>
-            <translation>%1，已结束：%2 至 %3，持续 %4</translation>
+            <source>%1 · Resolved · Started %2, ended %3 (%4)</source>
+            <translation>%1 · 已解决 · 开始时间：%2 · 结束时间：%3 · 持续时间：%4</translation>
+        </message>
+        <message>
+            <source>Polling is not active</source>
+            <translation>当前未在轮询</translation>
+        </message>
+        <message>
+            <source>Measure connectivity between all nodes again</source>
+            <translation>重新测量所有节点之间的连通性</translation>
+        </message>
+        <message>
+            <source>Poll all nodes again</source>
+            <translation>重新轮询所有节点</translation>
         </message>
         <message>
             <source>Muted</source>
@@ -10867,24 +10745,28 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>证据</translation>
         </message>
         <message>
-            <source>What to do</source>
-            <translation>处理办法</translation>
+            <source>Recommended action</source>
+            <translation>建议操作</translation>
         </message>
         <message>
-            <source>Show me</source>
-            <translation>前往查看</translation>
+            <source>Show node</source>
+            <translation>显示节点</translation>
         </message>
         <message>
-            <source>Show the member among the nodes</source>
-            <translation>在节点列表中显示该成员</translation>
+            <source>Show the node on the Nodes page</source>
+            <translation>在“节点”页面中显示该节点</translation>
         </message>
         <message>
             <source>Check again</source>
             <translation>重新检查</translation>
         </message>
         <message>
-            <source>Read the tables of all members again</source>
-            <translation>重新读取所有成员的成员表</translation>
+            <source>Look up last address</source>
+            <translation>查询最后已知地址</translation>
+        </message>
+        <message>
+            <source>Query Serf agents for the last known address of these nodes. This sends one message per node, although Observe (TCP only) is otherwise read-only.</source>
+            <translation>向 Serf agent 查询这些节点的最后已知地址。此操作会为每个节点发送一条消息；除此之外，观察（仅 TCP）模式是只读的。</translation>
         </message>
         <message>
             <source>Copy report</source>
@@ -10895,39 +10777,23 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>以文本形式复制该诊断</translation>
         </message>
         <message>
-            <source>No alerts on the desktop about this finding</source>
-            <translation>此诊断不再发出桌面提醒</translation>
+            <source>Mute desktop notifications for this finding</source>
+            <translation>关闭此诊断的桌面通知</translation>
         </message>
         <message>
-            <source>No alerts on the desktop about this finding, not even when it comes back</source>
-            <translation>此诊断不再发出桌面提醒，再次出现时也不提醒</translation>
-        </message>
-        <message>
-            <source>Ask where they are</source>
-            <translation>询问它们的地址</translation>
-        </message>
-        <message>
-            <source>Asks Serf agents where they last saw these members, by one message for each. Otherwise a peek only reads.</source>
-            <translation>向 Serf agent 询问最后在哪里见过这些成员，每个成员一条消息。除此之外，Peek 只读取。</translation>
-        </message>
-        <message>
-            <source>Nobody is read at the moment</source>
-            <translation>当前没有读取任何成员</translation>
-        </message>
-        <message>
-            <source>Measure the links between all members again</source>
-            <translation>重新测量所有成员之间的链路</translation>
+            <source>Mute desktop notifications for this finding, even if it recurs</source>
+            <translation>关闭此诊断的桌面通知，再次出现时也不通知</translation>
         </message>
     </context>
     <context>
         <name>HeadlineBar</name>
         <message>
-            <source>Beliefs</source>
+            <source>Member views</source>
             <translation>成员视图</translation>
         </message>
         <message>
-            <source>Links</source>
-            <translation>链路</translation>
+            <source>Connectivity</source>
+            <translation>连通性</translation>
         </message>
         <message>
             <source>Findings</source>
@@ -10939,16 +10805,16 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
         <message>
             <source>%1: %2</source>
-            <comment>how grave, what</comment>
+            <comment>severity, headline</comment>
             <translation>%1：%2</translation>
         </message>
         <message>
-            <source>Nothing is known of the cluster yet</source>
-            <translation>对集群尚一无所知</translation>
+            <source>No cluster data yet</source>
+            <translation>暂无集群数据</translation>
         </message>
         <message>
-            <source>Press to see it in %1</source>
-            <translation>点击以在“%1”中查看</translation>
+            <source>Open the %1 page</source>
+            <translation>打开“%1”页面</translation>
         </message>
     </context>
     <context>
@@ -10969,19 +10835,24 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>新建连接(&amp;N)…</translation>
         </message>
         <message>
-            <source>&amp;Manage…</source>
-            <translation>管理(&amp;M)…</translation>
+            <source>&amp;Manage profiles…</source>
+            <translation>管理连接配置(&amp;M)…</translation>
         </message>
         <message>
-            <source>No connection is saved yet</source>
-            <translation>尚未保存任何连接</translation>
+            <source>No saved profiles</source>
+            <translation>没有已保存的连接配置</translation>
         </message>
     </context>
     <context>
         <name>HelpWindow</name>
         <message>
-            <source>Nothing here speaks of that.</source>
-            <translation>这里没有提到它。</translation>
+            <source>en</source>
+            <comment>base name of the help file for this language</comment>
+            <translation>zh_CN</translation>
+        </message>
+        <message>
+            <source>No matching help topics.</source>
+            <translation>没有匹配的帮助主题。</translation>
         </message>
         <message>
             <source>Help - Swimscope</source>
@@ -10996,17 +10867,12 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>搜索</translation>
         </message>
         <message>
-            <source>Search the help</source>
+            <source>Search help</source>
             <translation>搜索帮助</translation>
         </message>
         <message>
             <source>Contents</source>
             <translation>目录</translation>
-        </message>
-        <message>
-            <source>en</source>
-            <comment>name of the help&apos;s file in this language</comment>
-            <translation>zh_CN</translation>
         </message>
     </context>
     <context>
@@ -11016,70 +10882,70 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>用户事件</translation>
         </message>
         <message>
-            <source>Name, such as deploy</source>
+            <source>Name, e.g. deploy</source>
             <translation>名称，例如 deploy</translation>
         </message>
         <message>
-            <source>Name of the user event</source>
-            <translation>用户事件的名称</translation>
+            <source>User event name</source>
+            <translation>用户事件名称</translation>
         </message>
         <message>
             <source>Coalesce</source>
             <translation>合并</translation>
         </message>
         <message>
-            <source>Of several events of this name in quick succession handlers get the last one only</source>
+            <source>If several events with this name arrive in quick succession, handlers receive only the last one</source>
             <translation>短时间内有多个同名事件时，处理程序只收到最后一个</translation>
         </message>
         <message>
-            <source>agents call the handlers of this name and pass it on</source>
-            <translation>agent 会调用同名的处理程序，并继续转发</translation>
+            <source>Sent in Consul&apos;s event format</source>
+            <translation>以 Consul 的事件格式发送</translation>
         </message>
         <message>
-            <source>sent in Consul’s event envelope</source>
-            <translation>使用 Consul 的事件信封发送</translation>
+            <source>Agents run matching handlers and relay the event</source>
+            <translation>agent 会运行匹配的处理程序并转发该事件</translation>
         </message>
     </context>
     <context>
         <name>RowExport</name>
         <message>
-            <source>Export the rows</source>
-            <translation>导出行</translation>
+            <source>Export table</source>
+            <translation>导出表格</translation>
         </message>
         <message>
-            <source>Tables (*.csv)</source>
-            <translation>表格 (*.csv)</translation>
+            <source>CSV files (*.csv)</source>
+            <translation>CSV 文件 (*.csv)</translation>
         </message>
         <message>
-            <source>JSON (*.json)</source>
-            <translation>JSON (*.json)</translation>
+            <source>JSON files (*.json)</source>
+            <translation>JSON 文件 (*.json)</translation>
         </message>
         <message>
             <source>All files (*)</source>
             <translation>所有文件 (*)</translation>
         </message>
         <message>
-            <source>Writing %1</source>
-            <translation>正在写入 %1</translation>
+            <source>Exporting to %1…</source>
+            <translation>正在导出到 %1…</translation>
         </message>
         <message>
-            <source>The rows are saved in %1</source>
-            <translation>行已保存到 %1</translation>
+            <source>Table exported to %1</source>
+            <translation>表格已导出到 %1</translation>
         </message>
         <message>
-            <source>Not saved</source>
-            <translation>未能保存</translation>
+            <source>Export failed</source>
+            <translation>导出失败</translation>
         </message>
         <message>
-            <source>%1 cannot be written: %2</source>
+            <source>Cannot write %1: %2</source>
             <translation>无法写入 %1：%2</translation>
         </message>
     </context>
     <context>
         <name>RowMenu</name>
         <message>
-            <source>Row</source>
-            <translation>行</translation>
+            <source>Row actions</source>
+            <translation>行操作</translation>
         </message>
         <message numerus="yes">
             <source>and %n more</source>
@@ -11088,44 +10954,12 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             </translation>
         </message>
         <message>
-            <source>This row is about no member</source>
-            <translation>此行不涉及任何成员</translation>
+            <source>This row does not refer to a node</source>
+            <translation>此行不涉及任何节点</translation>
         </message>
         <message>
-            <source>Nodes does not list it</source>
-            <translation>“节点”中没有它</translation>
-        </message>
-        <message>
-            <source>No table that was read lists it</source>
-            <translation>已读取的成员表中都没有它</translation>
-        </message>
-        <message>
-            <source>No filter can say what stands here</source>
-            <translation>此处的内容无法写成过滤条件</translation>
-        </message>
-        <message>
-            <source>Nobody knows its address</source>
-            <translation>没有成员知道它的地址</translation>
-        </message>
-        <message>
-            <source>The session has ended</source>
-            <translation>会话已结束</translation>
-        </message>
-        <message>
-            <source>A lab shows every table without asking</source>
-            <translation>实验室无需询问即可显示每个成员表</translation>
-        </message>
-        <message>
-            <source>A simulated node probes in turn and cannot be asked to.</source>
-            <translation>模拟的节点按自己的次序探测，不能另外要求。</translation>
-        </message>
-        <message>
-            <source>This session only reads: it sends nothing by hand</source>
-            <translation>此会话只读：不能手动发送</translation>
-        </message>
-        <message>
-            <source>This is our own member</source>
-            <translation>这是本机成员</translation>
+            <source>This node is not listed on the Nodes page</source>
+            <translation>“节点”页面中未列出此节点</translation>
         </message>
         <message>
             <source>Show d&amp;etails</source>
@@ -11136,12 +10970,16 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>在“节点”中显示(&amp;N)</translation>
         </message>
         <message>
-            <source>Show in &amp;Beliefs</source>
-            <translation>在“成员视图”中显示(&amp;B)</translation>
+            <source>Show in Member &amp;views</source>
+            <translation>在“成员视图”中显示(&amp;V)</translation>
         </message>
         <message>
-            <source>&amp;Peek from here</source>
-            <translation>从这里 Peek(&amp;P)</translation>
+            <source>This node is not in any polled member list</source>
+            <translation>轮询到的成员表中均没有此节点</translation>
+        </message>
+        <message>
+            <source>Fetch member &amp;list</source>
+            <translation>获取成员表(&amp;L)</translation>
         </message>
         <message>
             <source>Copy &amp;address</source>
@@ -11152,32 +10990,16 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>立即 ping(&amp;I)</translation>
         </message>
         <message>
-            <source>Send a &amp;message…</source>
+            <source>Send &amp;message…</source>
             <translation>发送消息(&amp;M)…</translation>
         </message>
         <message>
-            <source>&amp;Kill this node</source>
-            <translation>终止此节点(&amp;K)</translation>
+            <source>&amp;Kill node</source>
+            <translation>终止节点(&amp;K)</translation>
         </message>
         <message>
-            <source>&amp;Restart this node</source>
-            <translation>重启此节点(&amp;R)</translation>
-        </message>
-        <message>
-            <source>&amp;Filter by this</source>
-            <translation>按此过滤(&amp;F)</translation>
-        </message>
-        <message>
-            <source>&amp;Filter by this: %1</source>
-            <translation>按此过滤(&amp;F)：%1</translation>
-        </message>
-        <message>
-            <source>&amp;Copy rows</source>
-            <translation>复制行(&amp;C)</translation>
-        </message>
-        <message>
-            <source>Copy rows as &amp;JSON</source>
-            <translation>以 JSON 复制行(&amp;J)</translation>
+            <source>&amp;Restart node</source>
+            <translation>重启节点(&amp;R)</translation>
         </message>
         <message>
             <source>Ackn&amp;owledge</source>
@@ -11196,8 +11018,52 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>确认</translation>
         </message>
         <message>
-            <source>An acknowledged node is still shown as dead, but raises no alert.</source>
-            <translation>已确认的节点仍显示为失效，但不再触发提醒。</translation>
+            <source>An acknowledged node is still shown as dead but no longer triggers alerts.</source>
+            <translation>已确认的节点仍显示为失效，但不再触发告警。</translation>
+        </message>
+        <message>
+            <source>&amp;Filter by this value</source>
+            <translation>按此值过滤(&amp;F)</translation>
+        </message>
+        <message>
+            <source>&amp;Filter by %1</source>
+            <translation>按“%1”过滤(&amp;F)</translation>
+        </message>
+        <message>
+            <source>This value cannot be used as a filter</source>
+            <translation>此值无法用作过滤条件</translation>
+        </message>
+        <message>
+            <source>&amp;Copy rows</source>
+            <translation>复制行(&amp;C)</translation>
+        </message>
+        <message>
+            <source>Copy rows as &amp;JSON</source>
+            <translation>以 JSON 复制行(&amp;J)</translation>
+        </message>
+        <message>
+            <source>The node&apos;s address is unknown</source>
+            <translation>该节点的地址未知</translation>
+        </message>
+        <message>
+            <source>The session has ended</source>
+            <translation>会话已结束</translation>
+        </message>
+        <message>
+            <source>Not needed in a lab, where all member lists are always shown</source>
+            <translation>实验室始终显示所有成员表，无需获取</translation>
+        </message>
+        <message>
+            <source>Manual pings are not available in a simulation</source>
+            <translation>模拟中无法手动 ping</translation>
+        </message>
+        <message>
+            <source>Join the cluster to ping or send messages</source>
+            <translation>加入集群后才能 ping 或发送消息</translation>
+        </message>
+        <message>
+            <source>Not available for the local node</source>
+            <translation>不适用于本地节点</translation>
         </message>
     </context>
     <context>
@@ -11224,7 +11090,7 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
         </message>
         <message>
             <source>%1, %2</source>
-            <comment>2 dead, prod</comment>
+            <comment>status summary and cluster name, e.g. 2 dead, prod</comment>
             <translation>%1，%2</translation>
         </message>
         <message>
@@ -11236,16 +11102,16 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>集群：%1</translation>
         </message>
         <message>
-            <source>Press to connect to a cluster</source>
-            <translation>点击以连接到集群</translation>
+            <source>Connect to a cluster</source>
+            <translation>连接到集群</translation>
         </message>
         <message>
-            <source>Press to change this connection.</source>
-            <translation>点击更改此连接。</translation>
+            <source>Edit this connection (join address: %1)</source>
+            <translation>编辑此连接（加入地址：%1）</translation>
         </message>
         <message>
-            <source>Others join at %1. Press to change this connection.</source>
-            <translation>其他成员可通过 %1 加入。点击更改此连接。</translation>
+            <source>Edit this connection</source>
+            <translation>编辑此连接</translation>
         </message>
         <message numerus="yes">
             <source>%n node(s)</source>
@@ -11254,107 +11120,103 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             </translation>
         </message>
         <message>
-            <source>%1, seed %2</source>
+            <source>%1, random seed %2</source>
             <translation>%1，随机种子 %2</translation>
         </message>
     </context>
     <context>
         <name>ActionEnabler</name>
         <message>
-            <source>There is no session to end</source>
-            <translation>没有可以结束的会话</translation>
+            <source>Not connected</source>
+            <translation>未连接</translation>
         </message>
         <message>
-            <source>Only a simulated lab that is open can be saved</source>
-            <translation>只有打开着的模拟实验室才能保存</translation>
+            <source>Only a running simulated lab can be saved</source>
+            <translation>只能保存正在运行的模拟实验室</translation>
         </message>
         <message>
-            <source>Others can join here only while this is a member</source>
-            <translation>只有在本机是成员时，其他成员才能在此加入</translation>
+            <source>Available only while the local node is a cluster member</source>
+            <translation>仅当本地节点是集群成员时可用</translation>
         </message>
         <message>
-            <source>Connect first, or open the lab or the demo</source>
-            <translation>请先连接，或打开实验室或演示</translation>
+            <source>Connect to a cluster, or open a lab or the demo cluster</source>
+            <translation>请先连接集群，或打开实验室或演示集群</translation>
         </message>
         <message>
-            <source>This is the start page</source>
-            <translation>这里就是起始页</translation>
+            <source>The start page is already open</source>
+            <translation>起始页已打开</translation>
         </message>
         <message>
             <source>No lab is open</source>
             <translation>没有打开的实验室</translation>
         </message>
         <message>
-            <source>A lab has no such page</source>
-            <translation>实验室没有此页面</translation>
+            <source>Not available in a lab</source>
+            <translation>在实验室中不可用</translation>
         </message>
         <message>
-            <source>Only a session with a cluster of others has this choice</source>
-            <translation>只有连接到外部集群的会话才有此选择</translation>
+            <source>Available only while connected to a real cluster</source>
+            <translation>仅在连接真实集群时可用</translation>
         </message>
         <message>
-            <source>There is no session</source>
-            <translation>没有会话</translation>
+            <source>Connect to a cluster to measure connectivity between its nodes with indirect probes.</source>
+            <translation>连接集群后，可通过间接探测测量节点间的连通性。</translation>
         </message>
         <message>
-            <source>Choose a node first</source>
-            <translation>请先选择一个节点</translation>
+            <source>Measuring connectivity requires UDP, but this cluster uses only TCP (as Loki and Mimir do).</source>
+            <translation>测量连通性需要 UDP，但此集群仅使用 TCP（如 Loki 和 Mimir）。</translation>
         </message>
         <message>
-            <source>This is our own node</source>
-            <translation>这是我们自己的节点</translation>
+            <source>Select a node first</source>
+            <translation>请先选择节点</translation>
         </message>
         <message>
-            <source>This session only reads: it sends nothing by hand</source>
-            <translation>此会话只读：不能手动发送</translation>
+            <source>Not available for the local node</source>
+            <translation>不适用于本地节点</translation>
         </message>
         <message>
-            <source>A simulated node probes in turn and cannot be asked to.</source>
-            <translation>模拟的节点按自己的次序探测，不能另外要求。</translation>
+            <source>Join the cluster to send pings or messages</source>
+            <translation>加入集群后才能发送 ping 或消息</translation>
         </message>
         <message>
-            <source>Only nodes of the demo and the lab are ours to stop and start</source>
-            <translation>只有演示和实验室的节点才能由我们停止和启动</translation>
+            <source>Manual pings are not available in a simulated lab.</source>
+            <translation>模拟实验室不支持手动 ping。</translation>
         </message>
         <message>
-            <source>This view has no rows</source>
-            <translation>此视图没有行</translation>
+            <source>Only demo and lab nodes can be killed or restarted</source>
+            <translation>只能终止或重启演示集群和实验室中的节点</translation>
         </message>
         <message>
-            <source>It does not run</source>
-            <translation>它没有在运行</translation>
+            <source>This page has no table</source>
+            <translation>此页面没有表格</translation>
         </message>
         <message>
-            <source>It runs already</source>
-            <translation>它已在运行</translation>
+            <source>The node is not running</source>
+            <translation>节点未运行</translation>
         </message>
         <message>
-            <source>The lab has ended</source>
-            <translation>实验已结束</translation>
+            <source>The node is already running</source>
+            <translation>节点已在运行</translation>
         </message>
         <message>
-            <source>This node is run by another program</source>
-            <translation>此节点由其他程序运行</translation>
+            <source>The lab has stopped</source>
+            <translation>实验室已停止</translation>
         </message>
         <message>
-            <source>Nothing has been done in a lab by hand</source>
-            <translation>还没有在实验室中手动做过任何操作</translation>
+            <source>Not available for external nodes</source>
+            <translation>不适用于外部节点</translation>
         </message>
         <message>
-            <source>Nothing has been undone in a lab</source>
-            <translation>还没有在实验室中撤销过任何操作</translation>
+            <source>No lab action to undo</source>
+            <translation>没有可撤销的实验室操作</translation>
+        </message>
+        <message>
+            <source>No lab action to redo</source>
+            <translation>没有可重做的实验室操作</translation>
         </message>
         <message>
             <source>No lesson is open</source>
             <translation>没有打开的课程</translation>
-        </message>
-        <message>
-            <source>Links are measured by asking members to ping each other. Connect to a cluster to do that.</source>
-            <translation>链路通过请成员互相 ping 来测量。请先连接到集群。</translation>
-        </message>
-        <message>
-            <source>This cluster speaks over TCP only, as Loki and Mimir do. Links are measured by datagrams, and it takes none.</source>
-            <translation>该集群只通过 TCP 通信，如 Loki 和 Mimir。链路用数据报测量，而它不接收数据报。</translation>
         </message>
     </context>
     <context>
@@ -11364,27 +11226,23 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>正在离开集群…</translation>
         </message>
         <message>
-            <source>Leaving the cluster, %1 s</source>
-            <translation>正在离开集群，%1 秒</translation>
+            <source>Leaving the cluster… (%1 s)</source>
+            <translation>正在离开集群…（%1 秒）</translation>
         </message>
     </context>
     <context>
         <name>SendController</name>
         <message>
-            <source>This session only reads: it sends no message. Join the cluster to send.</source>
-            <translation>此会话只读取，不发送消息。要发送请先加入集群。</translation>
+            <source>Observe mode is read-only. Join the cluster to send messages.</source>
+            <translation>观察模式为只读。加入集群后才能发送消息。</translation>
         </message>
         <message>
-            <source>Sending is locked. Press Allow sending in the strip above.</source>
-            <translation>发送已锁定。请点击上方状态条中的“允许发送”。</translation>
+            <source>Connect to a cluster to send messages.</source>
+            <translation>连接集群后才能发送消息。</translation>
         </message>
         <message>
-            <source>There is no session to send with.</source>
-            <translation>没有可用于发送的会话。</translation>
-        </message>
-        <message>
-            <source>Allow sending…</source>
-            <translation>允许发送…</translation>
+            <source>Sending is locked. Click “Allow sending” in the banner above.</source>
+            <translation>发送已锁定。请点击上方横幅中的“允许发送”。</translation>
         </message>
         <message>
             <source>Join…</source>
@@ -11395,8 +11253,12 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>连接…</translation>
         </message>
         <message>
-            <source>Nobody else is alive here who could get it.</source>
-            <translation>这里没有其他存活的节点能收到它。</translation>
+            <source>Allow sending…</source>
+            <translation>允许发送…</translation>
+        </message>
+        <message>
+            <source>There are no other live nodes to send to.</source>
+            <translation>没有其他存活节点可接收消息。</translation>
         </message>
     </context>
     <context>
@@ -11410,40 +11272,46 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>控制台</translation>
         </message>
         <message>
-            <source>Tool bar</source>
+            <source>Toolbar</source>
             <translation>工具栏</translation>
         </message>
         <message>
-            <source>Contact with the cluster</source>
-            <translation>与集群的连接</translation>
+            <source>Connection status</source>
+            <translation>连接状态</translation>
         </message>
         <message>
-            <source>Views</source>
-            <translation>视图</translation>
+            <source>Navigation</source>
+            <translation>导航</translation>
         </message>
     </context>
     <context>
         <name>NodeColumns</name>
         <message>
-            <source>no answer</source>
-            <translation>无应答</translation>
+            <source>no response</source>
+            <translation>无响应</translation>
         </message>
         <message>
-            <source>No round trip measured yet</source>
-            <translation>尚未测得往返时延</translation>
+            <source>No RTT samples yet</source>
+            <translation>尚无往返时延样本</translation>
+        </message>
+        <message>
+            <source>Min %1, median %2, p99 %3
+Samples: %4 (latest %5 ago)</source>
+            <translation>最小 %1，中位数 %2，p99 %3
+样本数：%4（最近一次在 %5前）</translation>
         </message>
         <message>
             <source>%1/%2</source>
-            <comment>observers that agree, of all</comment>
+            <comment>agreeing nodes / responding nodes</comment>
             <translation>%1/%2</translation>
         </message>
         <message>
-            <source>Nobody who could tell has answered</source>
-            <translation>能够判断的成员均无应答</translation>
+            <source>No responding node reports a state for this node</source>
+            <translation>没有任何有响应的节点报告此节点的状态</translation>
         </message>
         <message>
-            <source>%1 of %2 observers hold it %3</source>
-            <translation>%2 个观察者中有 %1 个认为它%3</translation>
+            <source>Reported as %3 by %1 of %2 nodes</source>
+            <translation>%2 个节点中有 %1 个报告其状态为“%3”</translation>
         </message>
         <message numerus="yes">
             <source>and %n more</source>
@@ -11452,20 +11320,20 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             </translation>
         </message>
         <message>
-            <source>Nobody accuses it</source>
-            <translation>没有成员指控它</translation>
+            <source>Not suspected by any node</source>
+            <translation>未被任何节点怀疑</translation>
         </message>
         <message>
-            <source>Last proved that it lives at %1</source>
-            <translation>最近一次证明存活于 %1</translation>
+            <source>Last seen: %1</source>
+            <translation>最后活动时间：%1</translation>
         </message>
         <message>
-            <source>Nothing of its own was heard yet</source>
-            <translation>尚未听到它自身的任何消息</translation>
+            <source>No direct response from this node yet</source>
+            <translation>尚未收到此节点的直接响应</translation>
         </message>
         <message>
-            <source>Since before %1, when we first looked</source>
-            <translation>在 %1 首次查看之前就已如此</translation>
+            <source>Already in this state when first observed (%1)</source>
+            <translation>首次观察到时（%1）已处于此状态</translation>
         </message>
         <message>
             <source>Since %1</source>
@@ -11488,15 +11356,15 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>类型</translation>
         </message>
         <message>
-            <source>Server or client, as the member&apos;s tags say</source>
-            <translation>服务器或客户端，依据该成员的标签</translation>
+            <source>Server or client, based on the node&apos;s tags</source>
+            <translation>服务器或客户端，依据节点的标签</translation>
         </message>
         <message>
             <source>Build</source>
             <translation>版本</translation>
         </message>
         <message>
-            <source>The product&apos;s version</source>
+            <source>Product version</source>
             <translation>产品版本</translation>
         </message>
         <message>
@@ -11517,56 +11385,56 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>往返时延</translation>
         </message>
         <message>
-            <source>Round trip of our own pings</source>
-            <translation>本机 ping 的往返时延（RTT）</translation>
+            <source>Round-trip time of pings from this host</source>
+            <translation>本机发出的 ping 的往返时延（RTT）</translation>
         </message>
         <message>
             <source>Loss %</source>
             <translation>丢包 %</translation>
         </message>
         <message>
-            <source>Share of our own pings without an answer</source>
-            <translation>本机 ping 中无应答的比例</translation>
+            <source>Percentage of pings from this host that received no ack</source>
+            <translation>本机发出的 ping 中未收到应答的百分比</translation>
         </message>
         <message>
-            <source>Agree</source>
-            <translation>一致</translation>
+            <source>Agreement</source>
+            <translation>一致度</translation>
         </message>
         <message>
-            <source>Observers that hold the state shown, of all that answer</source>
-            <translation>持所示状态的观察者数／有应答的观察者总数</translation>
+            <source>Nodes that report the displayed state, out of all responding nodes</source>
+            <translation>报告所示状态的节点数／有响应的节点总数</translation>
         </message>
         <message>
-            <source>Accusers</source>
-            <translation>指控者</translation>
+            <source>Suspected by</source>
+            <translation>怀疑方</translation>
         </message>
         <message>
-            <source>Who suspects it or declared it dead, first hand first</source>
-            <translation>谁怀疑它或判定其失效，第一手消息在前</translation>
+            <source>Nodes that suspect this node or declared it dead, with direct reports first</source>
+            <translation>怀疑此节点或将其判定失效的节点，直接报告的排在前面</translation>
         </message>
         <message>
-            <source>State for</source>
-            <translation>状态持续</translation>
+            <source>Time in state</source>
+            <translation>状态时长</translation>
         </message>
         <message>
-            <source>How long this opinion has been held</source>
-            <translation>持有此判断的时间</translation>
+            <source>Time since the last state change</source>
+            <translation>距上次状态变化的时间</translation>
         </message>
         <message>
-            <source>Heard</source>
-            <comment>how long ago; a narrow column</comment>
-            <translation>最近听到</translation>
+            <source>Last seen</source>
+            <comment>time since the node last responded; narrow column header</comment>
+            <translation>最后活动</translation>
         </message>
         <message>
-            <source>Last heard: time since an ack, its table or its pulse proved that it lives</source>
-            <translation>最近听到：自其应答、成员表或心跳证明它存活以来的时间</translation>
+            <source>Time since the node last responded to a ping, poll or reverse probe</source>
+            <translation>距节点上次响应 ping、轮询或反向探测的时间</translation>
         </message>
         <message>
             <source>Flaps</source>
             <translation>抖动</translation>
         </message>
         <message>
-            <source>How often it came back from suspect or dead in this session</source>
+            <source>Number of recoveries from suspect or dead in this session</source>
             <translation>本次会话中从可疑或失效恢复的次数</translation>
         </message>
         <message>
@@ -11575,111 +11443,105 @@ heard&gt;10s：这么久没有任何消息证明它存活（ms、s、m、h、d�
             <translation>Inc.</translation>
         </message>
         <message>
-            <source>Incarnation: grows when the node refutes or updates itself</source>
-            <translation>incarnation：节点反驳或更新自身时增大</translation>
+            <source>Incarnation number, incremented when the node refutes a suspicion or updates its metadata</source>
+            <translation>incarnation 编号，节点反驳怀疑或更新元数据时递增</translation>
         </message>
         <message>
             <source>Tags</source>
             <translation>标签</translation>
         </message>
         <message>
-            <source>Tags, or the metadata as it is</source>
-            <translation>标签，或原样的元数据</translation>
-        </message>
-        <message>
-            <source>min %1, median %2, p99 %3
-last of %4 own pings %5 ago</source>
-            <translation>最小 %1，中位数 %2，p99 %3
-本机 %4 次 ping 中的最近一次在 %5前</translation>
+            <source>Tags, or raw metadata if the node has no tags</source>
+            <translation>标签；节点没有标签时显示原始元数据</translation>
         </message>
     </context>
     <context>
         <name>LessonProgress</name>
         <message>
-            <source>Steps of the lesson</source>
-            <translation>本课的步骤</translation>
+            <source>Lesson steps</source>
+            <translation>课程步骤</translation>
         </message>
         <message>
-            <source>Click a step to go there</source>
-            <translation>点击一个步骤即可跳转</translation>
+            <source>Click a step to jump to it</source>
+            <translation>点击步骤即可跳转</translation>
         </message>
     </context>
     <context>
         <name>PredictionPanel</name>
         <message>
-            <source>Now you: %1</source>
-            <translation>轮到你了：%1</translation>
+            <source>Exercise: %1</source>
+            <translation>练习：%1</translation>
         </message>
         <message>
-            <source>Done. Well done!</source>
-            <translation>完成了，做得好！</translation>
+            <source>Exercise complete.</source>
+            <translation>练习已完成。</translation>
         </message>
         <message>
-            <source>Change what you like, and let the lab run on.</source>
-            <translation>可以随意改动，然后让实验继续运行。</translation>
+            <source>Make your changes, then resume the simulation.</source>
+            <translation>完成操作后继续运行模拟。</translation>
         </message>
         <message>
-            <source>It was: %1</source>
+            <source>Answer: %1</source>
             <translation>答案：%1</translation>
         </message>
         <message>
-            <source>Right.</source>
-            <translation>正确。</translation>
+            <source>Correct.</source>
+            <translation>回答正确。</translation>
         </message>
         <message>
-            <source>The run shows it at %1.</source>
-            <translation>答案将在第 %1揭晓。</translation>
+            <source>Incorrect. Answer: %1</source>
+            <translation>回答错误。答案：%1</translation>
         </message>
         <message>
-            <source>Play on</source>
-            <translation>继续播放</translation>
+            <source>The answer is revealed at %1.</source>
+            <translation>答案将在 %1时揭晓。</translation>
+        </message>
+        <message>
+            <source>Continue</source>
+            <translation>继续</translation>
         </message>
         <message>
             <source>Next lesson</source>
             <translation>下一课</translation>
         </message>
-        <message>
-            <source>Not so. Right was: %1</source>
-            <translation>不对。正确答案：%1</translation>
-        </message>
     </context>
     <context>
         <name>ConnectionCheck</name>
         <message>
-            <source>Testing the connection…</source>
+            <source>Testing connection…</source>
             <translation>正在测试连接…</translation>
         </message>
         <message>
-            <source>Testing the connection: %1 of %2 seeds…</source>
-            <translation>正在测试连接：%1/%2 个种子节点…</translation>
+            <source>Testing connection (%1 of %2 seeds)…</source>
+            <translation>正在测试连接（%1/%2 个种子节点）…</translation>
         </message>
         <message>
-            <source>%1 of %2 seeds answer</source>
-            <translation>%1/%2 个种子节点有应答</translation>
+            <source>%1 of %2 seeds responded</source>
+            <translation>%1/%2 个种子节点有响应</translation>
         </message>
         <message>
-            <source>Go to the keys</source>
-            <translation>转到密钥</translation>
+            <source>Edit keys</source>
+            <translation>编辑密钥</translation>
         </message>
         <message>
-            <source>Go to the label</source>
-            <translation>转到标签（label）</translation>
+            <source>Edit label</source>
+            <translation>编辑标签（label）</translation>
         </message>
         <message>
-            <source>Go to the address</source>
-            <translation>转到地址</translation>
+            <source>Edit address</source>
+            <translation>编辑地址</translation>
         </message>
         <message>
-            <source>A test is under way</source>
-            <translation>测试正在进行</translation>
+            <source>A test is in progress</source>
+            <translation>正在测试</translation>
         </message>
         <message>
-            <source>There is no address to test</source>
-            <translation>没有可测试的地址</translation>
+            <source>Enter a seed address to test</source>
+            <translation>请输入要测试的种子节点地址</translation>
         </message>
         <message>
-            <source>Reads from each seed; nothing is announced</source>
-            <translation>从每个种子读取；不宣告任何内容</translation>
+            <source>Test each seed without joining the cluster</source>
+            <translation>测试每个种子节点，不加入集群</translation>
         </message>
         <message>
             <source>Test connection</source>
@@ -11690,15 +11552,15 @@ last of %4 own pings %5 ago</source>
             <translation>取消</translation>
         </message>
         <message>
-            <source>Cancel the test</source>
+            <source>Cancel test</source>
             <translation>取消测试</translation>
         </message>
     </context>
     <context>
         <name>ConnectionForm</name>
         <message>
-            <source>One key, tried in hex and in base64</source>
-            <translation>一个密钥，按十六进制和 Base64 各试一次</translation>
+            <source>1 key (will be tried as both hex and Base64)</source>
+            <translation>1 个密钥（将分别按十六进制和 Base64 尝试）</translation>
         </message>
         <message numerus="yes">
             <source>%n key(s), %1 bytes</source>
@@ -11707,48 +11569,64 @@ last of %4 own pings %5 ago</source>
             </translation>
         </message>
         <message>
-            <source>%1; the first one encrypts</source>
-            <translation>%1；第一个用于加密</translation>
+            <source>%1 (the first is the primary key)</source>
+            <translation>%1（第一个为主密钥）</translation>
         </message>
         <message>
-            <source>Show or hide the keys</source>
+            <source>Show or hide keys</source>
             <translation>显示或隐藏密钥</translation>
         </message>
         <message>
-            <source>Fewer settings</source>
-            <translation>收起设置</translation>
+            <source>Hide advanced settings</source>
+            <translation>隐藏高级设置</translation>
         </message>
         <message>
-            <source>Advanced: timing, bind, advertise, tags, metadata</source>
-            <translation>高级：时间参数、绑定、通告、标签、元数据</translation>
+            <source>Show advanced settings</source>
+            <translation>显示高级设置</translation>
         </message>
         <message>
-            <source>Empty starts a cluster of one that others can join</source>
-            <translation>留空则启动只有本机的集群，其他成员可以加入</translation>
+            <source>Leave empty to start a new cluster that other nodes can join</source>
+            <translation>留空则启动新集群，供其他节点加入</translation>
         </message>
         <message>
-            <source>Reading begins at a member: give an address</source>
-            <translation>读取要从某个成员开始：请给出地址</translation>
+            <source>Enter the address of any node in the cluster</source>
+            <translation>请输入集群中任一节点的地址</translation>
         </message>
         <message>
-            <source>Base64; none means the cluster is not encrypted</source>
-            <translation>Base64；留空表示集群未加密</translation>
+            <source>The key for this connection could not be stored on this host. Enter the key again.</source>
+            <translation>此连接的密钥未能保存在本机，请重新输入。</translation>
         </message>
         <message>
-            <source>Only a member needs this</source>
-            <translation>只有成员才需要此项</translation>
+            <source>Base64-encoded. Leave empty if the cluster is not encrypted.</source>
+            <translation>Base64 编码。如果集群未加密，请留空。</translation>
         </message>
         <message>
-            <source>Automatic: found out from what is read</source>
-            <translation>自动：根据读到的内容判断</translation>
+            <source>Required</source>
+            <translation>必填</translation>
+        </message>
+        <message>
+            <source>None</source>
+            <translation>无</translation>
+        </message>
+        <message>
+            <source>The tag swimscope=%1 is added automatically.</source>
+            <translation>将自动添加标签 swimscope=%1。</translation>
+        </message>
+        <message>
+            <source>Available only in Join mode</source>
+            <translation>仅在加入模式下可用</translation>
+        </message>
+        <message>
+            <source>Auto-detect</source>
+            <translation>自动检测</translation>
         </message>
         <message>
             <source>Plain memberlist</source>
             <translation>普通 memberlist</translation>
         </message>
         <message>
-            <source>Serf (also Consul&apos;s and Nomad&apos;s gossip)</source>
-            <translation>Serf（Consul 与 Nomad 的 Gossip 亦同）</translation>
+            <source>Serf (including Consul and Nomad)</source>
+            <translation>Serf（包括 Consul 和 Nomad）</translation>
         </message>
         <message>
             <source>Alertmanager</source>
@@ -11759,20 +11637,16 @@ last of %4 own pings %5 ago</source>
             <translation>种子节点</translation>
         </message>
         <message>
-            <source>host:port, several with commas</source>
-            <translation>主机:端口，多个用逗号分隔</translation>
+            <source>host:port (comma-separated)</source>
+            <translation>主机:端口（以逗号分隔）</translation>
         </message>
         <message>
-            <source>Join as</source>
-            <translation>加入名称</translation>
+            <source>Node name</source>
+            <translation>节点名称</translation>
         </message>
         <message>
             <source>Label</source>
             <translation>标签（label）</translation>
-        </message>
-        <message>
-            <source>none</source>
-            <translation>无</translation>
         </message>
         <message>
             <source>Keys</source>
@@ -11787,60 +11661,64 @@ last of %4 own pings %5 ago</source>
             <translation>通告地址</translation>
         </message>
         <message>
-            <source>chosen from the bind address</source>
-            <translation>由监听地址决定</translation>
+            <source>Derived from the bind address</source>
+            <translation>根据监听地址确定</translation>
         </message>
         <message>
             <source>Tags</source>
             <translation>标签（tags）</translation>
         </message>
         <message>
-            <source>key=value, several with blanks</source>
-            <translation>键=值，多个用空格分隔</translation>
+            <source>key=value (space-separated)</source>
+            <translation>键=值（以空格分隔）</translation>
         </message>
         <message>
             <source>Metadata</source>
             <translation>元数据</translation>
         </message>
         <message>
-            <source>Contact</source>
-            <translation>接入方式</translation>
+            <source>Raw metadata (replaces tags)</source>
+            <translation>原始元数据（取代标签）</translation>
         </message>
         <message>
-            <source>Dialect</source>
-            <translation>方言</translation>
+            <source>Mode</source>
+            <translation>模式</translation>
+        </message>
+        <message>
+            <source>Application</source>
+            <translation>应用</translation>
         </message>
         <message>
             <source>Timing</source>
             <translation>时间参数</translation>
         </message>
         <message>
-            <source>LAN, as the cluster&apos;s default</source>
-            <translation>LAN，集群默认值</translation>
+            <source>LAN (default)</source>
+            <translation>LAN（默认）</translation>
         </message>
         <message>
-            <source>WAN, slower and more patient</source>
-            <translation>WAN，较慢、更宽容</translation>
+            <source>WAN (longer intervals and timeouts)</source>
+            <translation>WAN（间隔和超时较长）</translation>
         </message>
         <message>
-            <source>Local, quick, for one machine</source>
-            <translation>Local，快速，适合单机</translation>
+            <source>Local (short timeouts, single host)</source>
+            <translation>Local（超时较短，适用于单机）</translation>
         </message>
         <message>
             <source>Name</source>
             <translation>名称</translation>
         </message>
         <message>
-            <source>Name of the profile</source>
-            <translation>配置的名称</translation>
+            <source>Profile name</source>
+            <translation>连接配置名称</translation>
         </message>
         <message>
-            <source>not saved; Save keeps it</source>
-            <translation>尚未保存；按“保存”可保留</translation>
+            <source>Profile name (optional)</source>
+            <translation>连接配置名称（可选）</translation>
         </message>
         <message>
-            <source>Colour of the profile</source>
-            <translation>配置的颜色</translation>
+            <source>Profile color</source>
+            <translation>连接配置颜色</translation>
         </message>
         <message>
             <source>Amber</source>
@@ -11855,8 +11733,8 @@ last of %4 own pings %5 ago</source>
             <translation>蓝色</translation>
         </message>
         <message>
-            <source>Petrol</source>
-            <translation>青蓝色</translation>
+            <source>Teal</source>
+            <translation>青色</translation>
         </message>
         <message>
             <source>Violet</source>
@@ -11871,39 +11749,23 @@ last of %4 own pings %5 ago</source>
             <translation>生产环境</translation>
         </message>
         <message>
-            <source>Sending to it asks more than sending to a test cluster</source>
-            <translation>向其发送时会比测试集群多一次确认</translation>
-        </message>
-        <message>
-            <source>This connection had a key that could not be kept on this computer: type it again</source>
-            <translation>此连接有密钥，但未能保存在本机：请重新输入</translation>
-        </message>
-        <message>
-            <source>missing</source>
-            <translation>缺失</translation>
-        </message>
-        <message>
-            <source>The tag swimscope=%1 is added.</source>
-            <translation>将自动添加标签 swimscope=%1。</translation>
-        </message>
-        <message>
-            <source>sent unchanged, instead of tags</source>
-            <translation>按原样发送，取代标签</translation>
+            <source>Require additional confirmation before sending to this cluster</source>
+            <translation>向此集群发送前需要额外确认</translation>
         </message>
     </context>
     <context>
         <name>MapPointer</name>
         <message>
-            <source>%1 | %2 apart</source>
-            <translation>隔开：%1 | %2</translation>
+            <source>Partition: %1 | %2</source>
+            <translation>分区：%1 | %2</translation>
         </message>
         <message>
-            <source>A piece of a stream: TCP would send it again.</source>
-            <translation>这是流的一段：TCP 会重新发送。</translation>
+            <source>Not available for TCP segments, because TCP would retransmit them.</source>
+            <translation>不适用于 TCP 报文段，因为 TCP 会重传。</translation>
         </message>
         <message>
-            <source>Drop this message</source>
-            <translation>丢弃这条消息</translation>
+            <source>Drop message</source>
+            <translation>丢弃消息</translation>
         </message>
         <message>
             <source>Delay by 100 ms</source>
@@ -11914,14 +11776,14 @@ last of %4 own pings %5 ago</source>
             <translation>延迟 1 秒</translation>
         </message>
         <message>
-            <source>Show what it carries</source>
-            <translation>查看其内容</translation>
+            <source>Inspect message</source>
+            <translation>查看消息</translation>
         </message>
     </context>
     <context>
         <name>NodeProperties</name>
         <message>
-            <source>not known</source>
+            <source>unknown</source>
             <translation>未知</translation>
         </message>
         <message>
@@ -11930,12 +11792,12 @@ last of %4 own pings %5 ago</source>
         </message>
         <message>
             <source>%1, %2</source>
-            <comment>the name of a part, 5 KB</comment>
+            <comment>part name, size</comment>
             <translation>%1，%2</translation>
         </message>
         <message>
-            <source>protocol %1 to %2, speaks %3; delegate %4 to %5, speaks %6</source>
-            <translation>协议 %1 到 %2，使用 %3；delegate %4 到 %5，使用 %6</translation>
+            <source>Protocol %3 (supports %1–%2), delegate %6 (supports %4–%5)</source>
+            <translation>协议 %3（支持 %1–%2），delegate %6（支持 %4–%5）</translation>
         </message>
         <message>
             <source>Node details</source>
@@ -11946,24 +11808,24 @@ last of %4 own pings %5 ago</source>
             <translation>元数据</translation>
         </message>
         <message>
-            <source>Metadata, %1</source>
-            <translation>元数据，%1</translation>
+            <source>Tags</source>
+            <translation>标签</translation>
         </message>
         <message>
-            <source>Who accuses</source>
-            <translation>指控者</translation>
+            <source>Metadata (%1)</source>
+            <translation>元数据（%1）</translation>
         </message>
         <message>
-            <source>Application state that is not read</source>
-            <translation>未解读的应用状态</translation>
+            <source>Suspected by</source>
+            <translation>怀疑方</translation>
+        </message>
+        <message>
+            <source>Undecoded application state</source>
+            <translation>未解码的应用状态</translation>
         </message>
         <message>
             <source>Versions</source>
             <translation>版本</translation>
-        </message>
-        <message>
-            <source>Tags</source>
-            <translation>标签</translation>
         </message>
     </context>
     <context>
@@ -11971,106 +11833,106 @@ last of %4 own pings %5 ago</source>
         <message numerus="yes">
             <source>%1 and %n more</source>
             <translation>
-                <numerusform>%1 以及另外 %n 个</numerusform>
+                <numerusform>%1 及另外 %n 个节点</numerusform>
             </translation>
         </message>
         <message>
             <source>Suspect for %1.</source>
-            <translation>可疑状态已持续 %1。</translation>
+            <translation>可疑，持续时间：%1。</translation>
         </message>
         <message>
-            <source>Declared dead in %1 unless it refutes.</source>
-            <translation>%1后将被判定失效，除非它自行反驳。</translation>
+            <source>Will be declared dead in %1 unless it refutes the suspicion.</source>
+            <translation>如果不反驳怀疑，将在 %1后被判定失效。</translation>
         </message>
         <message>
-            <source>Accused by %1.</source>
-            <translation>指控者：%1。</translation>
+            <source>Suspected by %1.</source>
+            <translation>怀疑方：%1。</translation>
         </message>
         <message>
             <source>Disputed for %1.</source>
-            <translation>有争议，已持续 %1。</translation>
+            <translation>有争议，持续时间：%1。</translation>
         </message>
         <message>
-            <source>It answers us, but %1 of %2 observers do not hold it alive.</source>
-            <translation>它会应答我们，但 %2 个观察者中有 %1 个不认为它存活。</translation>
+            <source>The node responds to Swimscope, but %1 of %2 nodes do not report it as alive.</source>
+            <translation>该节点能响应 Swimscope，但 %1/%2 个节点未将其报告为存活。</translation>
         </message>
         <message>
-            <source>%1 of %2 observers hold it %3.</source>
-            <translation>%2 个观察者中有 %1 个认为它%3。</translation>
+            <source>Reported as %3 by %1 of %2 nodes.</source>
+            <translation>%1/%2 个节点报告的状态为“%3”。</translation>
         </message>
         <message>
             <source>Dead since %1.</source>
-            <translation>自 %1 起失效。</translation>
+            <translation>失效时间：%1。</translation>
         </message>
         <message>
             <source>Dead for %1.</source>
-            <translation>已失效 %1。</translation>
+            <translation>已失效，持续时间：%1。</translation>
         </message>
         <message>
-            <source>You stopped this demo node. Restart brings it back.</source>
-            <translation>您停止了这个演示节点。重启可使其恢复。</translation>
+            <source>This demo node was killed. Click Restart to start it again.</source>
+            <translation>此演示节点已被终止。点击“重启”可再次启动。</translation>
         </message>
         <message>
-            <source>It answered no probe and did not refute in time.</source>
-            <translation>它没有应答探测，也未及时反驳。</translation>
+            <source>The node did not respond to probes or refute the suspicion in time.</source>
+            <translation>该节点未响应探测，也未及时反驳怀疑。</translation>
         </message>
         <message>
             <source>Declared dead by %1.</source>
-            <translation>由 %1 判定失效。</translation>
+            <translation>判定失效的节点：%1。</translation>
         </message>
         <message>
             <source>Left %1 ago.</source>
             <translation>%1前离开。</translation>
         </message>
         <message>
-            <source>It said goodbye, so the others do not look for it.</source>
-            <translation>它已告别，因此其他成员不再探测它。</translation>
+            <source>The node left gracefully and is no longer probed.</source>
+            <translation>该节点已正常离开，不再被探测。</translation>
         </message>
         <message>
             <source>Unknown.</source>
             <translation>未知。</translation>
         </message>
         <message>
-            <source>Nobody who could tell has answered.</source>
-            <translation>能够判断的成员均无应答。</translation>
+            <source>No responding node reports a state for this node.</source>
+            <translation>有响应的节点均未报告该节点的状态。</translation>
         </message>
         <message>
-            <source>Not read.</source>
-            <translation>未读取。</translation>
+            <source>Not verified.</source>
+            <translation>未验证。</translation>
         </message>
         <message>
-            <source>Others hold it alive. It was not asked, or did not answer us.</source>
-            <translation>其他成员认为它存活。它未被询问，或没有应答我们。</translation>
-        </message>
-        <message>
-            <source>Forgotten by the cluster since %1.</source>
-            <translation>自 %1 起已被集群遗忘。</translation>
-        </message>
-        <message>
-            <source>Our member has forgotten it.</source>
-            <translation>本机成员已将其遗忘。</translation>
-        </message>
-        <message>
-            <source>In no member&apos;s table since %1; the list of &apos;serf members&apos; keeps it as %2.</source>
-            <translation>自 %1 起不在任何成员的成员表中；“serf members”的列表仍将其记为 %2。</translation>
+            <source>Other nodes report this node as alive, but it was not polled or did not respond.</source>
+            <translation>其他节点报告该节点存活，但该节点未被轮询或没有响应。</translation>
         </message>
         <message>
             <source>Acknowledged.</source>
             <translation>已确认。</translation>
         </message>
+        <message>
+            <source>Reaped by the local node.</source>
+            <translation>已被本地节点清除。</translation>
+        </message>
+        <message>
+            <source>Reaped from all member lists since %1.</source>
+            <translation>已从所有成员表中清除（时间：%1）。</translation>
+        </message>
+        <message>
+            <source>Reaped from all member lists since %1, but &apos;serf members&apos; still lists the node as %2.</source>
+            <translation>已从所有成员表中清除（时间：%1），但“serf members”仍将该节点列为 %2。</translation>
+        </message>
     </context>
     <context>
         <name>RoundTripSection</name>
         <message>
-            <source>Round trip</source>
+            <source>Round-trip time</source>
             <translation>往返时延</translation>
         </message>
         <message>
-            <source>we do not ping ourselves</source>
-            <translation>本机不 ping 自己</translation>
+            <source>Not measured for the local node</source>
+            <translation>不测量本地节点</translation>
         </message>
         <message>
-            <source>no samples</source>
+            <source>No samples</source>
             <translation>无样本</translation>
         </message>
         <message>
@@ -12078,8 +11940,8 @@ last of %4 own pings %5 ago</source>
             <translation>最小 %1  中位数 %2  p99 %3 ms</translation>
         </message>
         <message>
-            <source>%1  loss %2 %</source>
-            <translation>%1  丢包 %2 %</translation>
+            <source>%1  loss %2%</source>
+            <translation>%1  丢包率 %2%</translation>
         </message>
     </context>
     <context>
@@ -12089,74 +11951,74 @@ last of %4 own pings %5 ago</source>
             <translation>邀请</translation>
         </message>
         <message numerus="yes">
-            <source>%n guest(s)</source>
+            <source>%n external node(s)</source>
             <translation>
-                <numerusform>%n 位来宾</numerusform>
+                <numerusform>%n 个外部节点</numerusform>
             </translation>
         </message>
         <message>
-            <source>How other programs join this lab</source>
-            <translation>其他程序如何加入本实验室</translation>
+            <source>Show join instructions for external nodes</source>
+            <translation>显示外部节点的加入说明</translation>
         </message>
     </context>
     <context>
         <name>InvitationWindow</name>
         <message>
-            <source>Nobody is here yet</source>
-            <translation>还没有人加入</translation>
+            <source>No external nodes yet</source>
+            <translation>暂无外部节点</translation>
         </message>
         <message numerus="yes">
-            <source>%n guest(s) here</source>
+            <source>%n external node(s) joined</source>
             <translation>
-                <numerusform>已有 %n 位来宾</numerusform>
+                <numerusform>已有 %n 个外部节点加入</numerusform>
             </translation>
         </message>
         <message>
-            <source>Copied: a command to run.</source>
-            <translation>已复制：一条可直接运行的命令。</translation>
+            <source>Command copied to the clipboard.</source>
+            <translation>命令已复制到剪贴板。</translation>
         </message>
         <message>
-            <source>Copied. Save it as %1; its first lines say how to run it.</source>
-            <translation>已复制。请存为 %1；开头几行说明了如何运行。</translation>
+            <source>Program copied to the clipboard. Save it as %1 and follow the instructions at the top of the file.</source>
+            <translation>程序已复制到剪贴板。请保存为 %1，并按文件开头的说明运行。</translation>
         </message>
         <message>
             <source>Join the lab</source>
             <translation>加入实验室</translation>
         </message>
         <message>
-            <source>Join at</source>
+            <source>Join address</source>
             <translation>加入地址</translation>
         </message>
         <message>
-            <source>Let this network join…</source>
-            <translation>允许本网络加入…</translation>
+            <source>Allow network access…</source>
+            <translation>允许网络访问…</translation>
         </message>
         <message>
             <source>Label: %1</source>
             <translation>标签（label）：%1</translation>
         </message>
         <message>
-            <source>Whoever is in this network can join, send messages, and is seen by all others. There is no password.</source>
-            <translation>本网络中的任何人都可以加入、发送消息，并被其他所有成员看到。没有密码。</translation>
+            <source>Anyone on this network can join without a password and send messages. Nodes that join are visible to all other nodes.</source>
+            <translation>此网络中的任何人无需密码即可加入并发送消息。加入的节点对所有其他节点可见。</translation>
         </message>
         <message>
-            <source>Programs on this computer can join.</source>
-            <translation>本机上的程序可以加入。</translation>
+            <source>Only programs on this host can join.</source>
+            <translation>只有本机上的程序可以加入。</translation>
         </message>
         <message>
-            <source>Whoever joins needs the key of this lab.</source>
-            <translation>加入者需要本实验室的密钥。</translation>
+            <source>External nodes need this lab&apos;s encryption key to join.</source>
+            <translation>外部节点需要本实验室的加密密钥才能加入。</translation>
         </message>
         <message>
-            <source>A short program that joins, to copy:</source>
-            <translation>可以复制的加入程序：</translation>
+            <source>Copy an example program that joins this lab:</source>
+            <translation>复制可加入本实验室的示例程序：</translation>
         </message>
     </context>
     <context>
         <name>ConnectionController</name>
         <message>
-            <source>The key of this connection is missing</source>
-            <translation>缺少此连接的密钥</translation>
+            <source>Enter the encryption key for this connection</source>
+            <translation>请输入此连接的加密密钥</translation>
         </message>
     </context>
 </TS>

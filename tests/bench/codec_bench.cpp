@@ -160,7 +160,7 @@ void lzwDecompress(benchmark::State& state) {
     for (auto _ : state) {
         out.clear();
         if (wire::lzwDecompress(compressed, wire::kMaxInflated, out) != wire::LzwResult::Ok) {
-            state.SkipWithError("damaged");
+            state.SkipWithError("decompression failed");
         }
     }
     state.SetBytesProcessed(state.iterations() * std::ssize(input));
@@ -174,7 +174,7 @@ void decodePushPull(benchmark::State& state, bool encrypt, bool compress) {
     for (auto _ : state) {
         wire::StreamDecoder decoder(security, wire::StreamDecoder::Role::Dialer);
         if (decoder.feed(stream) != wire::StreamDecoder::Progress::Done) {
-            state.SkipWithError("not decoded");
+            state.SkipWithError("decoding failed");
         }
     }
     state.SetItemsProcessed(state.iterations() * 10000);

@@ -133,7 +133,7 @@ void joinMany(diagnosis::Analyzer& analyzer, const std::vector<wire::IdentityRef
     analyzer.handle(base::Instant{} + 1s, makeFetchEvent(all, 0, 0));
     for (std::size_t i = 1; i <= 200; ++i) {
         analyzer.handle(base::Instant{} + 1s, poller::FetchFailed{memberAddress(i), memberName(i),
-                                                                  base::verbatim("no answer"),
+                                                                  base::verbatim("no response"),
                                                                   poller::FetchError::Refused});
     }
 }

@@ -120,7 +120,7 @@ void ticks(benchmark::State& state) {
     }
     model.sort(gui::NodeTableModel::LastSeen, Qt::AscendingOrder);
     if (state.range(1) != 0) {
-        model.setFilter(QStringLiteral("heard>10s | agree:all"));
+        model.setFilter(QStringLiteral("lastseen>10s | agree:all"));
     }
     qint64 now = 0;
     for (auto unused : state) {

@@ -69,7 +69,7 @@ void rewind(benchmark::State& state) {
     sim::Timeline timeline(script);
     timeline.advance({base::Instant{60s}}, UINT64_MAX);
     if (!timeline.applyAction(sim::Fault(sim::Kill{7}))) {
-        state.SkipWithError("the node cannot be killed");
+        state.SkipWithError("cannot kill the node");
     }
     timeline.advance({base::Instant{300s}}, UINT64_MAX);
     const std::uint64_t hash = timeline.run().cluster().traceHash();
@@ -79,7 +79,7 @@ void rewind(benchmark::State& state) {
         sim::Execution again(script, timeline.branch().actions);
         again.advance(goal, UINT64_MAX);
         if (again.cluster().traceHash() != hash) {
-            state.SkipWithError("the run came out differently");
+            state.SkipWithError("the replay differs from the original run");
         }
         benchmark::DoNotOptimize(unused);
     }
@@ -103,7 +103,7 @@ void coldJoin(benchmark::State& state) {
                    cluster.agreement().participantCount() == nodes;
         };
         if (!cluster.runUntil(agreed, 1h)) {
-            state.SkipWithError("no agreement within an hour");
+            state.SkipWithError("no convergence within an hour");
         }
         steps += cluster.steps();
         convergenceSeconds = base::toSeconds(cluster.now().time_since_epoch());
@@ -132,13 +132,13 @@ void invariantChecks(benchmark::State& state) {
 }
 BENCHMARK(invariantChecks)->Arg(0)->Arg(1)->Unit(benchmark::kMillisecond);
 
-void adversarySeed(benchmark::State& state) {
+void chaosSeed(benchmark::State& state) {
     std::uint64_t seed = 0;
     for (auto unused : state) {
         benchmark::DoNotOptimize(sim::ChaosRunner(++seed).run().hash);
         benchmark::DoNotOptimize(unused);
     }
 }
-BENCHMARK(adversarySeed)->Unit(benchmark::kMillisecond);
+BENCHMARK(chaosSeed)->Unit(benchmark::kMillisecond);
 
 }  // namespace

@@ -28,7 +28,7 @@ struct BenchNode {
 
     explicit BenchNode(int count) {
         Options options;
-        options.name = "hearer";
+        options.name = "target";
         options.advertise = {base::IpAddress::v4(10, 100, 0, 1), 7946};
         node = std::make_unique<Node>(options, wire::Security{}, delegate, 1);
         node->start(now);

@@ -1,11 +1,11 @@
 # With SWIMSCOPE_FUZZ and Clang, the targets are libFuzzer programs. Otherwise they are linked with
 # a small main() that replays the seed inputs as ordinary tests.
-set(fuzz_targets packet stream node watch answer file)
+set(fuzz_targets packet stream node poller fetch_response file)
 set(packet_needs swimscope_wire)
 set(stream_needs swimscope_wire)
 set(node_needs swimscope_swim)
-set(watch_needs swimscope_poller)
-set(answer_needs swimscope_apps swimscope_poller)
+set(poller_needs swimscope_poller)
+set(fetch_response_needs swimscope_apps swimscope_poller)
 set(file_needs swimscope_session)
 set(replay_main ${CMAKE_CURRENT_SOURCE_DIR}/replay_main.cpp)
 

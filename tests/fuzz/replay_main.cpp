@@ -55,7 +55,7 @@ std::vector<Bytes> loadVectorSeeds() {
 std::vector<Bytes> loadCorpusFile(const std::string& path) {
     std::ifstream stream(path);
     if (!stream) {
-        throw std::runtime_error("there is no corpus " + path);
+        throw std::runtime_error("cannot open corpus " + path);
     }
     std::vector<Bytes> seeds;
     for (std::string line; std::getline(stream, line);) {

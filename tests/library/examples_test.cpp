@@ -11,13 +11,13 @@ std::string program(const std::string& name) {
 TEST(Hello, JoinsLateSeedAndSendsGreeting) {
     const std::string seed = test::closedAddress(1);
     ExampleProcess late(program("hello"), {"late", test::anyPort(2), seed});
-    ASSERT_TRUE(late.waitForOutput("late is here"));
+    ASSERT_TRUE(late.waitForOutput("late joined"));
     ExampleProcess first(program("hello"), {"first", seed});
-    ASSERT_TRUE(late.waitForOutput("first is here"));
-    EXPECT_TRUE(first.waitForOutput("heard: hello from late"));
-    EXPECT_TRUE(late.waitForOutput("heard: hello from first"));
+    ASSERT_TRUE(late.waitForOutput("first joined"));
+    EXPECT_TRUE(first.waitForOutput("received: hello from late"));
+    EXPECT_TRUE(late.waitForOutput("received: hello from first"));
     EXPECT_EQ(late.terminate(), 0);
-    EXPECT_TRUE(first.waitForOutput("late has gone"));
+    EXPECT_TRUE(first.waitForOutput("late left or failed"));
     EXPECT_EQ(first.terminate(), 0);
 }
 
@@ -32,19 +32,19 @@ struct Channels {
     ExampleProcess a{program("message_channel"), {"a", seed}};
     ExampleProcess b{program("message_channel"), {"b", test::anyPort(2), seed}};
     Channels() {
-        EXPECT_TRUE(a.waitForOutput("member b"));
-        EXPECT_TRUE(b.waitForOutput("member a"));
+        EXPECT_TRUE(a.waitForOutput("b joined"));
+        EXPECT_TRUE(b.waitForOutput("a joined"));
     }
 };
 
 TEST(MessageChannel, GossipsSmallAndStreamsLargeMessages) {
     Channels channels;
     channels.a.writeInput(std::string(700, 'x') + "\n");
-    EXPECT_TRUE(channels.b.waitForOutput("received 700 bytes by gossip"));
+    EXPECT_TRUE(channels.b.waitForOutput("received 700 bytes via gossip"));
     channels.a.writeInput(std::string(701, 'x') + "\n");
-    EXPECT_TRUE(channels.b.waitForOutput("received 701 bytes by stream"));
+    EXPECT_TRUE(channels.b.waitForOutput("received 701 bytes via TCP"));
     channels.b.writeInput("back\n");
-    EXPECT_TRUE(channels.a.waitForOutput("received 4 bytes by gossip"));
+    EXPECT_TRUE(channels.a.waitForOutput("received 4 bytes via gossip"));
     EXPECT_EQ(channels.a.terminate(), 0);
     EXPECT_EQ(channels.b.terminate(), 0);
 }
@@ -56,9 +56,9 @@ TEST(MessageChannel, DropsAndCountsOnQueueOverflow) {
     for (int i = 0; i < 250; ++i) {
         channels.a.writeInput(large);
     }
-    EXPECT_TRUE(channels.a.waitForOutput("dropped 1 so far"));
+    EXPECT_TRUE(channels.a.waitForOutput("messages dropped: 1"));
     channels.b.signal(SIGCONT);
-    EXPECT_TRUE(channels.b.waitForOutput("received 1000 bytes by stream"));
+    EXPECT_TRUE(channels.b.waitForOutput("received 1000 bytes via TCP"));
 }
 
 /// Connects to `port` and returns everything that the server sends.
@@ -78,24 +78,24 @@ std::string readFromPort(int port) {
     return text;
 }
 
-TEST(OwnLoop, ServesClientsWhileJoined) {
+TEST(CustomLoop, ServesClientsWhileJoined) {
     const std::string seed = test::closedAddress(1);
-    ExampleProcess server(program("own_loop"), {"server", seed});
-    ASSERT_TRUE(server.waitForOutput("ask at port "));
+    ExampleProcess server(program("custom_loop"), {"server", seed});
+    ASSERT_TRUE(server.waitForOutput("listening on port "));
     const int port = std::stoi(server.line.substr(server.line.rfind(' ')));
     ExampleProcess other(program("hello"), {"other", test::anyPort(2), seed});
-    ASSERT_TRUE(server.waitForOutput("other is here"));
+    ASSERT_TRUE(server.waitForOutput("other joined"));
     const std::string members = readFromPort(port);
     EXPECT_NE(members.find("other " + test::loopbackHost(2) + ":"), std::string::npos) << members;
     EXPECT_NE(members.find("server " + seed), std::string::npos) << members;
     EXPECT_EQ(server.terminate(), 0);
-    EXPECT_TRUE(other.waitForOutput("server has gone"));
+    EXPECT_TRUE(other.waitForOutput("server left or failed"));
 }
 
-TEST(OwnTransport, DetectsFailureInVirtualTime) {
-    ExampleProcess first(program("own_transport"), {"7"});
-    EXPECT_TRUE(first.waitForOutput("five members"));
-    EXPECT_TRUE(first.waitForOutput("holds member-5 dead"));
+TEST(CustomTransport, DetectsFailureInVirtualTime) {
+    ExampleProcess first(program("custom_transport"), {"7"});
+    EXPECT_TRUE(first.waitForOutput("5 nodes converged"));
+    EXPECT_TRUE(first.waitForOutput("marked node-5 dead"));
     EXPECT_EQ(first.exitCode(), 0);
 }
 

@@ -68,7 +68,8 @@ public:
                 return true;
             }
             if (std::chrono::steady_clock::now() > limit || !read()) {
-                ADD_FAILURE() << "never said: " << part << "\nleft unread: " << m_text;
+                ADD_FAILURE() << "expected output not found: " << part
+                              << "\nremaining output: " << m_text;
                 return false;
             }
         }

@@ -104,7 +104,7 @@ SHARED_HOST = re.compile(r'"127\.0\.0\.\d+:0\b')
 SHARED_HOST_EXCEPTIONS = re.compile(r"tests/engine/session/settings_test\.cpp$")
 # The harness polls external programs, and the soak test paces its faults. Both have a timeout.
 SLEEP_EXCEPTIONS = re.compile(
-    r"tests/(interop/(harness|soak)|bench/beside_go)\.py$|tests/lint/")
+    r"tests/(interop/(support/harness|soak)|bench/beside_go)\.py$|tests/lint/")
 SLEEP = re.compile(
     r"\bsleep_(?:for|until)\b|\b(?:u|nano|m|q)?[sS]leep\s*\(|\btime\.sleep\b|\bqWait\s*\(")
 

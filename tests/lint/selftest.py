@@ -224,7 +224,8 @@ class FileRules(RuleTest):
                      "QThread::msleep(3);"]:
             self.assertViolates(rules.no_sleeping_tests, "tests/gui/pages/a_test.cpp", text)
         self.assertViolates(rules.no_sleeping_tests, "tests/interop/test_serf.py", "time.sleep(1)\n")
-        self.assertPasses(rules.no_sleeping_tests, "tests/interop/harness.py", "time.sleep(1)\n")
+        self.assertPasses(rules.no_sleeping_tests, "tests/interop/support/harness.py",
+                          "time.sleep(1)\n")
         self.assertPasses(rules.no_sleeping_tests, "tests/gui/pages/a_test.cpp",
                           "QTRY_VERIFY(done); QTest::qWaitFor(ready);")
 

@@ -9,7 +9,8 @@ GLOSSARY = "resources/translations/README.md"
 CHINESE = "resources/translations/swimscope_zh_CN.ts"
 ROW = re.compile(r"^\| ([^|]+) \| ([^|]+) \|$", re.MULTILINE)
 # "caption at 5s TEXT", and its translation "caption[zh_CN] at 5s TEXT" below it.
-LESSON_LINE = re.compile(r"^(caption|question|choice|right|because|task|title)(\[zh_CN\])? (.*)$")
+LESSON_LINE = re.compile(
+    r"^(caption|question|choice|correct|explanation|task|title)(\[zh_CN\])? (.*)$")
 
 
 def chinese_terms(tree):

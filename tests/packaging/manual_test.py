@@ -17,9 +17,9 @@ def run(*command):
 class ManualTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.folder = tempfile.TemporaryDirectory()
-        cls.addClassCleanup(cls.folder.cleanup)
-        cls.share = Path(cls.folder.name)
+        cls.directory = tempfile.TemporaryDirectory()
+        cls.addClassCleanup(cls.directory.cleanup)
+        cls.share = Path(cls.directory.name)
         run(sys.executable, "-B", WRITER, str(cls.share), *PROGRAMS)
 
     def page(self, name):
@@ -30,8 +30,8 @@ class ManualTest(unittest.TestCase):
         pages = sorted(path.stem for path in (self.share / "man/man1").iterdir())
         self.assertEqual(pages, ["swimscope", "swimscope-node"] + [
             f"swimscope-node-{subcommand}"
-            for subcommand in ("doctor", "lab", "links", "peek", "simulate", "study", "sweep",
-                               "tap")])
+            for subcommand in ("connectivity", "doctor", "lab", "members", "simulate", "status",
+                               "study")])
         for name in pages:
             result = run("man", "--warnings", "--encoding=UTF-8", "--local-file", "-Tutf8", "-Z",
                          str(self.share / f"man/man1/{name}.1"))
@@ -42,6 +42,7 @@ class ManualTest(unittest.TestCase):
         for expected in ("--advertise IP:PORT", "broadcast [--envelope]", "JSON", "SWIMSCOPE_KEYS",
                          "swimscope-node-doctor(1)"):
             self.assertIn(expected, page)
+        self.assertNotRegex(page, r"\d\d:\d\d:\d\d\.\d+ ", "the page contains event lines")
         self.assertIn("--simulate", self.page("swimscope"))
 
     def bash(self, *words):
@@ -66,20 +67,20 @@ class ManualTest(unittest.TestCase):
 
     def test_bash_completes_subcommands_options_and_values(self):
         self.assertEqual(self.bash("swimscope-node", "do"), ["doctor"])
-        self.assertEqual(self.bash("swimscope-node", "tap", "--ra"), ["--rate"])
+        self.assertEqual(self.bash("swimscope-node", "status", "--ra"), ["--rate"])
         self.assertEqual(self.bash("swimscope-node", "--ra"), [])
         self.assertEqual(self.bash("swimscope-node", "study", "l"), ["lifeguard"])
         self.assertEqual(self.bash("swimscope", "--timing", "l"), ["lan", "local"])
 
     def test_zsh_completes_subcommands_options_and_values(self):
-        self.assertIn("doctor:Finds out", self.zsh("swimscope-node", "do"))
-        self.assertIn("--rate[", self.zsh("swimscope-node", "tap", "--ra"))
+        self.assertIn("doctor:Diagnose", self.zsh("swimscope-node", "do"))
+        self.assertIn("--rate[", self.zsh("swimscope-node", "status", "--ra"))
         self.assertNotIn("--rate[", self.zsh("swimscope-node", "--ra"))
         self.assertIn(":(lan wan local)", self.zsh("swimscope", "--timing", "l"))
 
     def test_fish_completes_subcommands_options_and_values(self):
         self.assertEqual(self.fish("swimscope-node do"), ["doctor"])
-        self.assertEqual(self.fish("swimscope-node tap --ra"), ["--rate"])
+        self.assertEqual(self.fish("swimscope-node status --ra"), ["--rate"])
         # fish 4 also offers options that contain the typed letters as a subsequence.
         self.assertNotIn("--rate", self.fish("swimscope-node --ra"))
         self.assertEqual(self.fish("swimscope-node study l"), ["lifeguard"])

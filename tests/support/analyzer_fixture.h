@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <functional>
 #include <string>
 #include <utility>
@@ -63,8 +64,8 @@ public:
         return feed(progress);
     }
     AnalyzerFixture& feedNoResponse(const std::string& member, poller::FetchError reason) {
-        return feed(poller::FetchFailed{addressForName(member), member, base::verbatim("no answer"),
-                                        reason});
+        return feed(poller::FetchFailed{addressForName(member), member,
+                                        base::verbatim("no response"), reason});
     }
 
     diagnosis::Analyzer& analyzer() { return m_analyzer; }
@@ -72,7 +73,7 @@ public:
         const diagnosis::ClusterStatus& status = *m_analyzer.evaluate(m_now);
         for (const diagnosis::Finding& finding : status.findings) {
             EXPECT_FALSE(finding.evidence.empty())
-                << finding.text.english() << ": what does it rest on?";
+                << finding.text.english() << ": finding has no evidence";
         }
         return status;
     }
@@ -115,6 +116,24 @@ private:
     diagnosis::Analyzer m_analyzer;
     base::Instant m_now = base::Instant{} + std::chrono::seconds(100);
 };
+
+/// Succeeds if the finding exists and one of its evidence lines equals `line`.
+inline ::testing::AssertionResult hasEvidence(const diagnosis::Finding* finding,
+                                              const std::string& line) {
+    const auto lines = finding ? base::english(finding->evidence) : std::vector<std::string>();
+    return ::testing::AssertionResult(std::find(lines.begin(), lines.end(), line) != lines.end())
+           << "evidence: " << ::testing::PrintToString(lines);
+}
+
+/// Succeeds if the finding exists and one of its evidence lines contains `part`.
+inline ::testing::AssertionResult evidenceContains(const diagnosis::Finding* finding,
+                                                   const std::string& part) {
+    const auto lines = finding ? base::english(finding->evidence) : std::vector<std::string>();
+    const bool found = std::any_of(lines.begin(), lines.end(), [&part](const std::string& line) {
+        return line.find(part) != std::string::npos;
+    });
+    return ::testing::AssertionResult(found) << "evidence: " << ::testing::PrintToString(lines);
+}
 
 /// Returns numbered names such as "api-01", "api-02" and so on.
 inline std::vector<std::string> memberNames(const std::string& prefix, std::size_t count) {

@@ -87,7 +87,7 @@ public:
         m_view.keyIndex = key;
         return *this;
     }
-    ViewBuilder& partial(base::LocalizedText reason = base::verbatim("the answer breaks off")) {
+    ViewBuilder& partial(base::LocalizedText reason = base::verbatim("truncated response")) {
         m_view.partial = true;
         m_view.reason = std::move(reason);
         return *this;

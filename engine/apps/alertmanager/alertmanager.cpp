@@ -41,11 +41,11 @@ base::Result<std::vector<T>> decodeRecords(base::BytesView data, std::size_t lim
     while (!data.empty() && records.size() < limit) {
         const auto length = base::takeVarint(data);
         if (!length || *length > data.size()) {
-            return base::Error{base::phrase("an Alertmanager record is cut off")};
+            return base::Error{base::phrase("truncated Alertmanager record")};
         }
         Pb pb;
         if (!parse(pb, data.first(*length))) {
-            return base::Error{base::phrase("an Alertmanager record is damaged")};
+            return base::Error{base::phrase("malformed Alertmanager record")};
         }
         records.push_back(convert(pb));
         data = data.subspan(*length);
@@ -130,7 +130,7 @@ base::Bytes encodeFullState(const std::vector<AlertmanagerPart>& parts) {
 base::Result<AlertmanagerPart> decodePart(base::BytesView bytes) {
     alertmanager::PartPb pb;
     if (!parse(pb, bytes) || !parsePartKey(pb.key())) {
-        return base::Error{base::phrase("the message is no Alertmanager part")};
+        return base::Error{base::phrase("not an Alertmanager state update")};
     }
     return toPart(pb);
 }
@@ -138,12 +138,12 @@ base::Result<AlertmanagerPart> decodePart(base::BytesView bytes) {
 base::Result<std::vector<AlertmanagerPart>> decodeFullState(base::BytesView bytes) {
     alertmanager::FullStatePb pb;
     if (!parse(pb, bytes)) {
-        return base::Error{base::phrase("the state is no Alertmanager state")};
+        return base::Error{base::phrase("not an Alertmanager state")};
     }
     std::vector<AlertmanagerPart> parts;
     for (const auto& part : pb.parts()) {
         if (parts.size() == kMaxAlertmanagerParts) {
-            return base::Error{base::phrase("the Alertmanager state has too many parts")};
+            return base::Error{base::phrase("too many parts in the Alertmanager state")};
         }
         parts.push_back(toPart(part));
     }

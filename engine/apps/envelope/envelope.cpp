@@ -46,12 +46,12 @@ bool hasEnvelopeMarker(base::BytesView bytes) {
 
 base::Result<Envelope> decodeEnvelope(base::BytesView bytes) {
     if (!hasEnvelopeMarker(bytes)) {
-        return base::Error{base::phrase("the message has no Swimscope marker")};
+        return base::Error{base::phrase("missing Swimscope envelope marker")};
     }
     EnvelopePb pb;
     if (bytes.size() > kMaxProtobuf ||
         !pb.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())) || pb.magic() != kMagic) {
-        return base::Error{base::phrase("the Swimscope envelope is damaged")};
+        return base::Error{base::phrase("malformed Swimscope envelope")};
     }
     using std::chrono::system_clock;
     Envelope envelope;

@@ -72,7 +72,7 @@ base::Bytes encodeAckPayload(const Coordinate& coordinate) {
 
 base::Result<Coordinate> decodeAckPayload(base::BytesView payload) {
     if (payload.empty() || payload[0] != kPingVersion) {
-        return base::Error{base::phrase("the ack carries no coordinate of a known version")};
+        return base::Error{base::phrase("missing or unsupported coordinate in the ack")};
     }
     Coordinate coordinate;
     coordinate.vec.clear();
@@ -96,7 +96,7 @@ base::Result<Coordinate> decodeAckPayload(base::BytesView payload) {
         });
     });
     if (!ok || !isFinite(coordinate)) {
-        return base::Error{base::phrase("the coordinate is damaged")};
+        return base::Error{base::phrase("malformed network coordinate")};
     }
     return coordinate;
 }

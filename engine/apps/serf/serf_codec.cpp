@@ -21,7 +21,7 @@ base::Bytes startMessage(SerfType type) {
 }
 
 base::Error malformedError(SerfType type) {
-    return {base::phrase("the Serf {0} is damaged",
+    return {base::phrase("malformed Serf {0} message",
                          std::string_view(serfTypeName(static_cast<std::uint8_t>(type))))};
 }
 

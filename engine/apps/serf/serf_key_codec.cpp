@@ -46,13 +46,13 @@ base::Bytes encode(const SerfKeyResponse& message) {
 base::Result<SerfKeyRequest> decodeSerfKeyRequest(base::BytesView payload) {
     SerfKeyRequest message;
     if (!hasType(payload, SerfType::KeyRequest)) {
-        return base::Error{base::phrase("the payload is no Serf key request")};
+        return base::Error{base::phrase("the payload is not a Serf key request")};
     }
     Unpacker reader(payload.subspan(1));
     if (!reader.map([&](std::string_view key) {
             return key == "Key" ? reader.read(message.key) : reader.skip();
         })) {
-        return base::Error{base::phrase("the Serf key request is damaged")};
+        return base::Error{base::phrase("malformed Serf key request")};
     }
     return message;
 }
@@ -60,7 +60,7 @@ base::Result<SerfKeyRequest> decodeSerfKeyRequest(base::BytesView payload) {
 base::Result<SerfKeyResponse> decodeSerfKeyResponse(base::BytesView payload) {
     SerfKeyResponse message;
     if (!hasType(payload, SerfType::KeyResponse)) {
-        return base::Error{base::phrase("the payload is no Serf key response")};
+        return base::Error{base::phrase("the payload is not a Serf key response")};
     }
     Unpacker reader(payload.subspan(1));
     const bool ok = reader.map([&](std::string_view key) {
@@ -76,7 +76,7 @@ base::Result<SerfKeyResponse> decodeSerfKeyResponse(base::BytesView payload) {
         return key == "Result" ? reader.read(message.result) : reader.skip();
     });
     if (!ok) {
-        return base::Error{base::phrase("the Serf key response is damaged")};
+        return base::Error{base::phrase("malformed Serf key response")};
     }
     return message;
 }

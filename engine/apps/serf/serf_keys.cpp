@@ -39,8 +39,9 @@ KeyQueryResult listKeys(const wire::Keyring& ring) {
     const std::size_t all = result.response.keys.size();
     while (result.response.keys.size() > 1 && encode(result.response).size() > kMaxResponseBytes) {
         result.response.keys.pop_back();
-        result.response.message = "only " + std::to_string(result.response.keys.size()) + " of " +
-                                  std::to_string(all) + " keys fit the response";
+        result.response.message = "key list truncated to " +
+                                  std::to_string(result.response.keys.size()) + " of " +
+                                  std::to_string(all) + " keys";
     }
     return result;
 }
@@ -51,10 +52,12 @@ KeyQueryResult modifyKeyring(std::string_view name, const base::Bytes& key,
     const bool known = std::find(keys.begin(), keys.end(), key) != keys.end();
     if (name == kInstall) {
         const bool fits = key.size() == 16 || key.size() == 24 || key.size() == 32;
-        return fits ? makeSuccess(swim::KeyAdd{key}) : makeFailure("a key has 16, 24 or 32 bytes");
+        return fits ? makeSuccess(swim::KeyAdd{key})
+                    : makeFailure("key size must be 16, 24 or 32 bytes");
     }
     if (name == kUse) {
-        return known ? makeSuccess(swim::KeyUse{key}) : makeFailure("the key is not in the ring");
+        return known ? makeSuccess(swim::KeyUse{key})
+                     : makeFailure("the key is not in the keyring");
     }
     if (base::equal(key, ring.primary())) {
         return makeFailure("the primary key cannot be removed");
@@ -71,7 +74,7 @@ bool isKeyQuery(std::string_view name) {
 KeyQueryResult answerKeyQuery(std::string_view name, base::BytesView payload,
                               const wire::Keyring* ring) {
     if (ring == nullptr || ring->empty()) {
-        return makeFailure("encryption is not enabled here");
+        return makeFailure("encryption is not enabled");
     }
     if (name == kList) {
         return listKeys(*ring);

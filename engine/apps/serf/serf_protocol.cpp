@@ -280,14 +280,15 @@ base::Result<base::Bytes> SerfProtocol::wrap(base::BytesView payload, std::strin
 base::Result<swim::Broadcast> SerfProtocol::wrapEvent(std::string_view name,
                                                       base::BytesView payload, bool coalesce) {
     if (name.empty()) {
-        return base::Error{base::phrase("a user event needs a name")};
+        return base::Error{base::phrase("Cannot send: the user event has no name.")};
     }
     const SerfUserEvent event{m_eventClock.now(), std::string(name), base::toBytes(payload),
                               coalesce};
     base::Bytes bytes = encode(event);
     if (bytes.size() > kUserEventLimit) {
-        return base::Error{base::phrase("the user event takes {0} bytes; {1} is Serf's limit",
-                                        bytes.size(), kUserEventLimit)};
+        return base::Error{
+            base::phrase("Cannot send: the user event is {0} bytes, and Serf's limit is {1}.",
+                         bytes.size(), kUserEventLimit)};
     }
     // Record the event so that copies gossiped back to the local node are ignored.
     recordUserEvent(event);
@@ -309,12 +310,14 @@ swim::PayloadLimits SerfProtocol::payloadLimit(const swim::PayloadLimits& capaci
 
 base::Status SerfProtocol::setTags(Tags tags) {
     if (m_rawMeta && !m_rawMeta->empty()) {
-        return base::Error{base::phrase(
-            "tags would replace our metadata, which is free text; clear it with \"meta\" first")};
+        return base::Error{
+            base::phrase("Cannot set tags: they would overwrite the local node's raw metadata. Run "
+                         "\"meta\" to clear it first.")};
     }
     const std::size_t size = encodeTagMap(tags).size();
     if (size > kMaxMetaBytes) {
-        return base::Error{base::phrase("the tags take {0} bytes; {1} fit", size, kMaxMetaBytes)};
+        return base::Error{
+            base::phrase("Tags too large: {0} bytes (maximum {1})", size, kMaxMetaBytes)};
     }
     m_rawMeta.reset();
     m_tags.configured = std::move(tags);
@@ -323,8 +326,8 @@ base::Status SerfProtocol::setTags(Tags tags) {
 
 base::Status SerfProtocol::setMeta(base::BytesView meta) {
     if (meta.size() > kMaxMetaBytes) {
-        return base::Error{
-            base::phrase("the metadata takes {0} bytes; {1} fit", meta.size(), kMaxMetaBytes)};
+        return base::Error{base::phrase("Metadata too large: {0} bytes (maximum {1})", meta.size(),
+                                        kMaxMetaBytes)};
     }
     m_rawMeta = meta.empty() ? std::nullopt : std::optional(base::toBytes(meta));
     m_tags.configured.clear();

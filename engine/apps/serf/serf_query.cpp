@@ -87,7 +87,7 @@ bool matchesFilters(const SerfQuery& query, std::string_view node, const Tags& t
 
 std::string summarizeQuery(const SerfQuery& query) {
     if (isKeyQuery(query.name)) {
-        return "key operation, key hidden";
+        return "key operation (key redacted)";
     }
     if (query.payload.empty()) {
         return "no payload";

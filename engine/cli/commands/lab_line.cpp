@@ -56,11 +56,11 @@ double parseNumberArgument(const Tokens& tokens, double fallback) {
 
 base::Result<LabLine> parseView(const Tokens& tokens, const session::LabFrame& frame) {
     if (tokens.size() != 2) {
-        return base::Error{base::verbatim("view wants the name of a node, or all")};
+        return base::Error{base::verbatim("usage: viewpoint NODE|all")};
     }
     const auto host = tokens[1] == "all" ? std::optional(sim::kNoHost) : findHost(tokens[1], frame);
     if (!host) {
-        return base::Error{base::verbatim("there is no node named " + tokens[1])};
+        return base::Error{base::verbatim("Unknown node: " + tokens[1])};
     }
     return LabLine(session::LabCommand(session::SetViewpoint{*host}));
 }
@@ -68,8 +68,8 @@ base::Result<LabLine> parseView(const Tokens& tokens, const session::LabFrame& f
 /// Parses a line such as "program python". The language is case-insensitive.
 base::Result<LabLine> parseProgram(const Tokens& tokens, const session::LabFrame& frame) {
     if (frame.joinInfo == nullptr || frame.joinInfo->programs.empty()) {
-        return base::Error{
-            base::verbatim("there are programs that join a live lab without keys, and no other")};
+        return base::Error{base::verbatim(
+            "example programs are available only for a live lab without encryption")};
     }
     const auto lower = [](std::string word) {
         std::transform(word.begin(), word.end(), word.begin(),
@@ -85,7 +85,7 @@ base::Result<LabLine> parseProgram(const Tokens& tokens, const session::LabFrame
         }
         all += (i > 0 ? ", " : "") + language;
     }
-    return base::Error{base::verbatim("program wants one of: " + all)};
+    return base::Error{base::verbatim("Invalid language: expected one of " + all)};
 }
 
 /// Parses a playback command. Returns nullopt for any other command.
@@ -129,12 +129,12 @@ bool isScriptCommand(const Tokens& tokens) {
 base::Result<LabLine> parseLabLine(const std::string& line, const session::LabFrame& frame) {
     const Tokens tokens = splitTokens(line);
     if (tokens.empty()) {
-        return base::Error{base::verbatim("an empty line says nothing")};
+        return base::Error{base::verbatim("empty command")};
     }
     if (tokens.front() == "nodes" && tokens.size() == 1) {
         return LabLine(ShowNodes{});
     }
-    if (tokens.front() == "view") {
+    if (tokens.front() == "viewpoint") {
         return parseView(tokens, frame);
     }
     if (tokens.front() == "program") {

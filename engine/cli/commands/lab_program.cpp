@@ -145,8 +145,8 @@ void LabProgram::executeLines() {
             return;
         }
         if (line->tooLong) {
-            printError("the line is too long; a line has at most " +
-                       std::to_string(LineReader::kMaxLine) + " bytes");
+            printError("line too long (maximum: " + std::to_string(LineReader::kMaxLine) +
+                       " bytes)");
         } else if (line->text.find_first_not_of(" \t") != std::string::npos) {
             execute(line->text);
         }
@@ -173,7 +173,7 @@ void LabProgram::execute(const std::string& line) {
 }
 
 void LabProgram::printProgram(const session::ExampleProgram& program) {
-    JsonLine json;
+    JsonLine json = JsonLine::record();
     json.add("event", "program").add("language", program.language).add("file", program.file);
     m_output.append(m_json ? json.add("text", program.text).finish() : program.text + "\n");
 }

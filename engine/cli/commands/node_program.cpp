@@ -206,8 +206,8 @@ void NodeProgram::executeLines() {
             return;
         }
         if (line->tooLong) {
-            printError("the line is too long; a line has at most " +
-                       std::to_string(LineReader::kMaxLine) + " bytes");
+            printError("Line too long: the limit is " + std::to_string(LineReader::kMaxLine) +
+                       " bytes");
         } else {
             execute(line->text);
         }
@@ -273,17 +273,18 @@ void NodeProgram::printReport(const events::EventRecord& report) {
         m_flushDeadline = Clock::now() + kFlushTimeout;
         print(m_repeated.takeAll());
         if (m_dropped > 0) {
-            printLossWarning(report, std::to_string(m_dropped) +
-                                         " lines were lost: they were not read before the end");
+            printLossWarning(report,
+                             std::to_string(m_dropped) +
+                                 " lines were dropped because the output was not read before exit");
         }
         // The final line is printed even if the output is backlogged.
         return m_output.append(m_json ? eventJson(report, m_name) : eventText(report));
     }
     if (const auto* listing = std::get_if<events::MemberListing>(&report.event);
         listing && listing->lost) {
-        printLossWarning(
-            report,
-            "Reports were lost: they were not read in time. The whole table replaces them.");
+        printLossWarning(report,
+                         "Events were dropped because the output was read too slowly. The full "
+                         "member list follows.");
     }
     if (const auto* arrived = events::asBulkJoin(report); arrived != nullptr && m_json) {
         return printJoinsJson(*arrived, report.wallTime,

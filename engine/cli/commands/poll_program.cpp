@@ -35,8 +35,12 @@ constexpr std::size_t kPollHighWater = 1u << 20;
 constexpr std::chrono::seconds kPollFlushTimeout{1};
 /// Time allowed to look up a failed member's address and poll it there.
 constexpr base::Duration kLookupWait = std::chrono::seconds(3);
-/// Poll interval during gossip sampling, which discovers members that join later.
-constexpr base::Duration kSamplingPollInterval = std::chrono::seconds(30);
+/// Maximum time that `status` delays its first table to wait for ping results.
+constexpr base::Duration kPingWait = std::chrono::seconds(2);
+/// Time that the analyzer needs after the second poll to conclude that UDP is blocked.
+constexpr base::Duration kBlockedUdpWait = std::chrono::seconds(5);
+/// Default ping rate of a one-shot `status`, per node and second.
+constexpr double kOneShotPingRate = 4;
 
 using PendingFetches = std::map<swim::CommandId, std::string>;
 
@@ -78,6 +82,8 @@ private:
     void diagnose(const std::string& address);
     void endRound(const events::EventRecord& report);
     bool scheduleRecheck(const events::EventRecord& report);
+    bool beginPingWait();
+    void finishRound();
     bool isBusy() const {
         return !m_fetches.empty() || !m_checks.empty() || m_measurement == Measurement::Running;
     }
@@ -116,10 +122,16 @@ private:
         bool keySwitched = false;
         /// A one-shot poll was inconclusive, and its only retry has already been scheduled.
         bool undecided = false;
+        /// All pings of a one-shot poll were lost, and its only retry has already been scheduled.
+        bool udpSilent = false;
     };
     Retry m_retry;
     std::optional<Clock::time_point> m_nextRound;
     std::optional<Clock::time_point> m_end;
+    /// Set while the output of a finished round waits for ping results.
+    std::optional<Clock::time_point> m_pingDeadline;
+    bool m_pingWaitUsed = false;
+    WallAnchor m_lastEvent{};
     bool m_done = false;
     bool m_signaled = false;
     bool m_readerGone = false;
@@ -157,21 +169,18 @@ int PollProgram::run() {
 }
 
 void PollProgram::begin() {
-    if (m_options.subcommand == PollSubcommand::Fetch ||
+    if (m_options.subcommand == PollSubcommand::Members ||
         m_options.subcommand == PollSubcommand::Doctor) {
         return beginRound();
     }
-    base::Duration interval = m_options.interval.value_or(base::Duration{});
-    if (m_options.subcommand == PollSubcommand::SampleGossip && !m_options.interval) {
-        interval = kSamplingPollInterval;
-    }
-    m_pollId = submit(poller::PollCluster{m_options.settings.seeds, interval});
+    m_pollId = submit(poller::PollCluster{m_options.settings.seeds,
+                                          m_options.interval.value_or(base::Duration{})});
 }
 
 void PollProgram::beginRound() {
     m_nextRound.reset();
     m_diagnoses.clear();
-    if (m_options.subcommand == PollSubcommand::Poll) {
+    if (m_options.subcommand == PollSubcommand::Status) {
         m_pollId = submit(poller::PollCluster{m_options.settings.seeds, base::Duration{}});
         return;
     }
@@ -183,7 +192,7 @@ void PollProgram::beginRound() {
         return;
     }
     for (const std::string& address : m_options.settings.seeds) {
-        if (m_options.subcommand == PollSubcommand::Fetch) {
+        if (m_options.subcommand == PollSubcommand::Members) {
             m_fetches[submit(poller::FetchMembers{address})] = address;
         } else {
             m_checks.insert(submit(poller::CheckEndpoint{address, m_options.name, /*back=*/true}));
@@ -196,7 +205,7 @@ int PollProgram::timeout() const {
         return 0;
     }
     std::optional<Clock::time_point> first = m_nextRound;
-    for (const auto& other : {m_end, m_printer.repeatFilter().nextDue()}) {
+    for (const auto& other : {m_end, m_pingDeadline, m_printer.repeatFilter().nextDue()}) {
         if (other && (!first || *other < *first)) {
             first = other;
         }
@@ -244,6 +253,10 @@ void PollProgram::process() {
         }
         handle(m_batch.records[m_handled++]);
     }
+    if (m_pingDeadline && (now >= *m_pingDeadline ||
+                           (m_printer.hasAllPingResults() && !m_printer.areAllPingsLost()))) {
+        finishRound();
+    }
     m_interrupted = m_output.pending() >= kPollHighWater;
     if (!m_readerGone && !m_output.flush()) {
         // The output is closed, so there is no reason to keep running.
@@ -253,6 +266,7 @@ void PollProgram::process() {
 }
 
 void PollProgram::handle(const events::EventRecord& report) {
+    m_lastEvent = {report.instant, report.wallTime};
     print(m_printer.repeatFilter().filter(report, m_printer.handle(report), Clock::now()));
     if (const auto* event = std::get_if<poller::PollerEvent>(&report.event)) {
         onEvent(*event);
@@ -278,7 +292,7 @@ void PollProgram::onEvent(const poller::PollerEvent& event) {
         }
     } else if (const auto* progress = std::get_if<poller::PollProgress>(&event)) {
         m_members = progress->known;
-        showProgress(progress->answered + progress->failed, progress->known, "members");
+        showProgress(progress->answered + progress->failed, progress->known, "nodes");
     } else if (std::holds_alternative<poller::LinkProbed>(event) && m_members > 1) {
         const std::size_t pairs = m_members * (m_members - 1);
         m_linksSeen = std::min(m_linksSeen + 1, pairs);
@@ -362,7 +376,7 @@ void PollProgram::onPollResult(const swim::CommandResult& result) {
 }
 
 void PollProgram::afterFirstPoll() {
-    if (m_options.subcommand == PollSubcommand::SampleGossip) {
+    if (m_options.sendsPings() && m_options.interval) {
         submit(poller::SampleGossip{m_options.perSecond});
         submit(poller::RunReverseProbes{});
     } else if (m_options.subcommand == PollSubcommand::Connectivity) {
@@ -385,16 +399,18 @@ bool PollProgram::scheduleRecheck(const events::EventRecord& report) {
     const bool awaitsLookup =
         m_options.settings.lookUpFailed && m_printer.hasMemberWithoutAddress();
     const auto until = awaitsLookup ? report.instant + kLookupWait : m_printer.undecidedUntil();
-    const bool once = m_options.subcommand == PollSubcommand::Poll && !m_options.interval;
+    const bool once = m_options.subcommand == PollSubcommand::Status && !m_options.interval;
     if (!once || !until || !m_answeredThisRound || std::exchange(m_retry.undecided, true)) {
         return false;
     }
     const base::Duration delay = std::max(base::Duration{}, *until - report.instant);
     m_nextRound = Clock::now() + std::chrono::ceil<std::chrono::milliseconds>(delay);
     m_printer.beginRecheck();
-    writeText(m_stdio.errors,
-              awaitsLookup ? "agents are asked where lost members are: asking everybody once more\n"
-                           : "members differ in what may be news on its way: asking once more\n");
+    writeText(
+        m_stdio.errors,
+        awaitsLookup
+            ? "Looking up the addresses of failed nodes, then polling again\n"
+            : "Member views differ, possibly because gossip is still spreading. Polling again\n");
     return true;
 }
 
@@ -407,14 +423,50 @@ void PollProgram::endRound(const events::EventRecord& report) {
     if (scheduleRecheck(report)) {
         return;
     }
+    if (!beginPingWait()) {
+        finishRound();
+    }
+}
+
+/// Delays the output of the first round until the ping results are in. Returns false if there is
+/// nothing to wait for.
+bool PollProgram::beginPingWait() {
+    if (m_retry.udpSilent) {
+        m_pingDeadline = Clock::now() + kBlockedUdpWait;
+        return true;
+    }
+    const std::size_t targets = m_options.sendsPings() ? m_printer.pingTargetCount() : 0;
+    const bool streamsJson = m_options.json && m_options.interval;
+    if (targets == 0 || streamsJson || std::exchange(m_pingWaitUsed, true)) {
+        return false;
+    }
+    base::Duration limit = kPingWait;
+    if (m_options.interval) {
+        // Pings are already running. Finish before the next round starts.
+        limit = std::min(limit, *m_options.interval / 2);
+    } else {
+        const double rate = std::min(kOneShotPingRate * double(targets), kMaxRequestRate);
+        submit(poller::SampleGossip{m_options.perSecond > 0 ? m_options.perSecond : rate});
+    }
+    m_pingDeadline = Clock::now() + limit;
+    return true;
+}
+
+void PollProgram::finishRound() {
+    if (std::exchange(m_pingDeadline, std::nullopt) && !m_options.interval &&
+        m_printer.areAllPingsLost() && !std::exchange(m_retry.udpSilent, true)) {
+        // The analyzer reports blocked UDP only if pings are lost both before and after a poll.
+        writeText(m_stdio.errors,
+                  "No node responded to a ping. Polling again to check whether UDP is blocked\n");
+        m_printer.beginRecheck();
+        m_nextRound = Clock::now() + kPingWait;
+        return;
+    }
     m_answered = m_options.subcommand == PollSubcommand::Connectivity ? m_firstPollDone
                                                                       : m_answeredThisRound;
-    print(m_printer.finishRound(report.wallTime, report.instant));
-    const bool continues =
-        m_options.interval || (m_options.subcommand == PollSubcommand::SampleGossip && m_answered);
-    m_done = m_done || !continues;
-    if (continues && m_options.subcommand != PollSubcommand::Poll &&
-        m_options.subcommand != PollSubcommand::SampleGossip &&
+    print(m_printer.finishRound(m_lastEvent.wall, m_lastEvent.instant));
+    m_done = m_done || !m_options.interval;
+    if (m_options.interval && m_options.subcommand != PollSubcommand::Status &&
         !(m_options.subcommand == PollSubcommand::Connectivity && !m_firstPollDone)) {
         m_nextRound = Clock::now() + *m_options.interval;
     }

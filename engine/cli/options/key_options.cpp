@@ -7,11 +7,12 @@ namespace swimscope::cli {
 void declareKeys(CLI::App& app, session::KeySources& sources) {
     // Each option takes exactly one value, because the next argument may be an address.
     app.add_option("--key", sources.keys,
-                   "Gossip key in base64 or hex, the first encrypts; repeatable")
+                   "Use this gossip key (base64 or hex); repeatable, primary key first")
         ->type_name("KEY")
         ->allow_extra_args(false);
     app.add_option("--key-file", sources.file,
-                   "Keys, one a line, a keyring of Serf's or Consul's, or a configuration")
+                   "Read gossip keys from a file: one per line, a Serf or Consul keyring, or a "
+                   "configuration file")
         ->type_name("FILE");
 }
 

@@ -10,8 +10,8 @@ namespace swimscope::cli {
 
 /// Help footer for every subcommand that has the key options.
 inline constexpr const char* kKeyPrivacyNote =
-    "Everybody on this computer sees --key in the list of processes; --key-file and the\n"
-    "environment variable SWIMSCOPE_KEYS are private.\n";
+    "Other users of this host can see --key in the process list. Use --key-file or the\n"
+    "SWIMSCOPE_KEYS environment variable to keep keys private.\n";
 
 /// Declares --key and --key-file, which are the same for every subcommand that connects to a
 /// cluster.

@@ -23,33 +23,43 @@ struct RawLabOptions {
 
 void declareLab(CLI::App& app, LabProgramOptions& options, RawLabOptions& raw) {
     session::LabSettings& settings = options.settings;
-    app.add_option("--nodes", settings.nodes, "How many nodes (50; live 10)")->type_name("N");
-    app.add_option("--seed", settings.seed, "Decides all that chance decides in a simulation (1)")
+    app.add_option("--nodes", settings.nodes,
+                   "Set the number of nodes (default: 50, or 10 with --live)")
         ->type_name("N");
-    app.add_option("--timing", raw.timing, "Intervals and timeouts (lan)")
+    app.add_option("--seed", settings.seed, "Set the random seed of a simulation (default: 1)")
+        ->type_name("N");
+    app.add_option("--timing", raw.timing, "Select the timing preset (default: lan)")
         ->type_name("lan|wan|local");
-    app.add_option("--option", raw.options, "Of every node, as scripts name them; repeatable")
+    app.add_option("--option", raw.options,
+                   "Set a node option by its script name, such as suspicionMult=6 (repeatable)")
         ->type_name("NAME=VALUE")
         ->allow_extra_args(false);
-    app.add_option("--script", options.script, "A .demo file instead")->type_name("FILE");
+    app.add_option("--script", options.script,
+                   "Load the cluster setup and faults from a .demo script")
+        ->type_name("FILE");
     app.add_flag("--live", settings.live,
-                 "Real loopback sockets in real time, which other programs can join");
+                 "Run in real time on real sockets, so that external nodes can join");
     app.add_option("--bind", settings.bind,
-                   "Live: an address of this computer; all in its network can join (127.0.0.1)")
+                   "Listen on this local address with --live; any host that can reach it can join "
+                   "(default: 127.0.0.1)")
         ->type_name("IP");
-    app.add_option("--dialect", settings.app, "Live: what the nodes speak (plain)")
+    app.add_option("--app", settings.app,
+                   "Select the application that the nodes run with --live (default: plain)")
         ->type_name("plain|serf");
     declareKeys(app, raw.keys);
-    app.add_option("--label", settings.label, "Cluster label");
-    app.add_flag("--json", options.json, "One JSON object a line on standard output");
+    app.add_option("--label", settings.label, "Set the cluster label");
+    app.add_flag("--json", options.json, "Print one JSON object per line");
     app.footer(
         std::string(kKeyPrivacyNote) +
-        "Commands are read from standard input: faults as in scripts (kill n-0003, pause n-0003,\n"
-        "cut n-0001 n-0002, heal ...), drop and delay of a message by its number, view NODE|all,\n"
-        "nodes, and in a simulation run, halt, step [N], speed X, undo, redo; in a live lab "
-        "program\n"
-        "python|go|c++ for the text of one that joins it; else what the node at the viewpoint can\n"
-        "do (members, broadcast TEXT, send NODE TEXT ...); help lists it.");
+        "Commands (read from standard input):\n"
+        "  kill NODE, pause NODE, cut NODE NODE, heal, ...  Apply a fault in script syntax\n"
+        "  drop ID, delay ID TIME                           Drop or delay a packet in flight\n"
+        "  nodes                                            List all nodes\n"
+        "  viewpoint NODE|all                               Select the viewpoint node\n"
+        "  members, broadcast TEXT, send NODE TEXT, ...     Run a command on the viewpoint node\n"
+        "  run, halt, step [N], speed X, undo, redo         Control playback (simulation only)\n"
+        "  program python|go|c++                            Print an example node (--live only)\n"
+        "  help                                             List the node commands");
 }
 
 base::Status readLabTiming(const std::string& word, swim::Timing& timing) {
@@ -62,7 +72,7 @@ base::Status readLabTiming(const std::string& word, swim::Timing& timing) {
         }
     }
     return base::Error{
-        base::verbatim("there is no timing \"" + word + "\"; the timings are lan, wan and local")};
+        base::verbatim("Invalid --timing \"" + word + "\": expected lan, wan or local")};
 }
 
 base::Status readNodeOptions(const RawLabOptions& raw, session::LabSettings& settings) {
@@ -70,7 +80,7 @@ base::Status readNodeOptions(const RawLabOptions& raw, session::LabSettings& set
         const std::size_t at = option.find('=');
         if (at == 0 || at == std::string::npos) {
             return base::Error{
-                base::verbatim("--option wants NAME=VALUE, \"" + option + "\" is not")};
+                base::verbatim("Invalid --option \"" + option + "\": expected NAME=VALUE")};
         }
         settings.options[option.substr(0, at)] = option.substr(at + 1);
     }

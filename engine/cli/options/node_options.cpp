@@ -30,46 +30,51 @@ void declareSecurity(CLI::App& app, session::LiveSettings& settings, RawNodeOpti
     declareKeys(app, raw.keys);
     app.add_flag_callback(
         "--no-verify-incoming", [&settings] { settings.verifyIncoming = false; },
-        "Accept plaintext despite keys, while a cluster is switched to encryption");
+        "Accept unencrypted traffic, for enabling encryption on a running cluster");
     app.add_flag_callback(
         "--no-verify-outgoing", [&settings] { settings.verifyOutgoing = false; },
-        "Send plaintext despite keys, while a cluster is switched to encryption");
-    app.add_option("--label", settings.label, "Cluster label");
+        "Send unencrypted traffic, for enabling encryption on a running cluster");
+    app.add_option("--label", settings.label, "Set the cluster label (default: none)");
     app.add_flag("--skip-inbound-label-check", settings.skipInboundLabelCheck,
-                 "A proxy has taken the label off what comes in");
-    app.add_option("--allow", settings.allow, "Only members of this network enter; repeatable")
+                 "Expect incoming traffic without a label, for use behind a proxy that removes it");
+    app.add_option("--allow", settings.allow,
+                   "Accept only nodes in this network; repeatable (default: any network)")
         ->type_name("ADDRESS/PREFIX");
 }
 
 void declareNode(CLI::App& app, session::LiveSettings& settings, RawNodeOptions& raw) {
-    app.add_option("--timing", raw.timing, "Intervals and timeouts, as the cluster has them (lan)")
+    app.add_option("--timing", raw.timing,
+                   "Set the timing preset, which should match the cluster's (default: lan)")
         ->type_name("lan|wan|local");
-    app.add_option("--protocol", raw.protocol, "memberlist protocol to speak (2)")
+    app.add_option("--protocol", raw.protocol, "Set the memberlist protocol version (default: 2)")
         ->type_name("1|2|3|4|5");
-    app.add_option("--udp-buffer-size", settings.udpBufferSize, "Of one datagram (1400)")
+    app.add_option("--udp-buffer-size", settings.udpBufferSize,
+                   "Set the maximum UDP packet size (default: 1400)")
         ->type_name("BYTES");
     app.add_flag_callback(
         "--no-compression", [&settings] { settings.compression = false; },
-        "Send nothing compressed");
-    app.add_option("--reclaim-after", raw.reclaimAfter,
-                   "After which a dead name may move to another address (never)")
+        "Disable compression of outgoing messages");
+    app.add_option(
+           "--reclaim-after", raw.reclaimAfter,
+           "Allow a new address to take a dead node's name after this time (default: never)")
         ->type_name("SECONDS");
     app.add_flag("--require-node-names", settings.requireNodeNames,
-                 "Send nothing to an address without a name: seeds are NAME/HOST:PORT");
+                 "Require a node name for every destination; give seeds as NAME/HOST:PORT");
     app.add_flag_callback(
-        "--no-tcp-pings", [&settings] { settings.tcpPings = false; }, "Probe by UDP only");
-    app.add_option("--no-tcp-pings-to", settings.noTcpPingsTo, "Probed by UDP only; repeatable")
+        "--no-tcp-pings", [&settings] { settings.tcpPings = false; }, "Disable fallback TCP pings");
+    app.add_option("--no-tcp-pings-to", settings.noTcpPingsTo,
+                   "Disable fallback TCP pings to this node; repeatable")
         ->type_name("NODE");
     app.add_option("--dns-config", settings.dnsConfig,
-                   "File like /etc/resolv.conf that names the DNS server for seeds")
+                   "Read the DNS server for seeds from this file (default: /etc/resolv.conf)")
         ->type_name("FILE");
 }
 
-constexpr std::size_t kSubcommandWidth = 10;
+constexpr std::size_t kSubcommandWidth = 14;
 
 /// Returns the list of subcommands and their descriptions for the help footer.
 std::string formatSubcommands() {
-    std::string text = "Instead of being a member, with a --help of its own:\n";
+    std::string text = "Commands (run swimscope-node COMMAND --help for details):\n";
     for (const Subcommand& subcommand : kSubcommands) {
         text += "  " + std::string(subcommand.name);
         text.append(kSubcommandWidth -
@@ -88,43 +93,49 @@ void declare(CLI::App& app, NodeProgramOptions& options, RawNodeOptions& raw) {
     app.add_flag("--reuse-name", settings.allowNameReuse,
                  "Join even if the name belongs to a failed or left Serf, Consul or Nomad agent");
     app.add_option("--bind", raw.binds,
-                   "Where to listen, and the first to send from (0.0.0.0:7946); repeatable")
+                   "Listen on this address; repeatable, the first is also used for sending "
+                   "(default: 0.0.0.0:7946)")
         ->type_name("IP:PORT");
-    app.add_option("--advertise", settings.advertise, "What peers dial (chosen)")
+    app.add_option("--advertise", settings.advertise,
+                   "Advertise this address to peers (default: auto-detect)")
         ->type_name("IP:PORT");
     app.add_option("--join", settings.seeds,
-                   "A member, or _SERVICE._tcp.DOMAIN for all that DNS names; repeatable")
+                   "Join through this seed, or through the DNS SRV records of "
+                   "_SERVICE._tcp.DOMAIN; repeatable")
         ->type_name("[NAME/]HOST[:PORT]");
     app.add_flag("--merge", settings.allowMerge,
-                 "Joins also where these are of several clusters, and makes one of them");
+                 "Join even if the seeds belong to separate clusters, which merges them");
     declareNode(app, settings, raw);
     declareSecurity(app, settings, raw);
-    app.add_option("--dialect", settings.app,
-                   "What the cluster speaks; serf is Consul's and Nomad's too (auto)")
+    app.add_option("--app", settings.app,
+                   "Set the cluster's application; use serf for Consul and Nomad (default: auto)")
         ->type_name("auto|plain|serf");
     app.add_option("--tag", raw.tags,
                    "Add a tag; repeatable. The tag swimscope=VERSION is always added")
         ->type_name("KEY=VALUE");
-    app.add_flag("--allow-server-tags", settings.allowServerTags,
-                 "Accept role=consul or role=nomad, by which others take us for a server");
+    app.add_flag(
+        "--allow-server-tags", settings.allowServerTags,
+        "Allow role=consul and role=nomad, which make agents treat the local node as a server");
     app.add_option_function<std::string>(
         "--meta", [&raw](const std::string& text) { raw.meta = text; },
         "Send this metadata unchanged instead of tags (default: swimscope=VERSION)");
-    app.add_option("--record", settings.stateFile,
-                   "Keeps who was known from one start to the next; no keys and no messages")
+    app.add_option("--state-file", settings.stateFile,
+                   "Save known nodes to this file and restore them at startup; keys and messages "
+                   "are not saved")
         ->type_name("FILE");
-    app.add_flag("--json", options.json, "One JSON object a line on standard output");
-    app.footer(
-        formatSubcommands() + "\n" + kKeyPrivacyNote +
-        "Commands are read from standard input; type help to list them. The end of the input ends\n"
-        "the program on a terminal; elsewhere it runs on until SIGINT or SIGTERM.");
+    app.add_flag("--json", options.json, "Print one JSON object per line");
+    app.footer(formatSubcommands() + "\n" + kKeyPrivacyNote + "\n" +
+               "Console commands are read from standard input; type help to list them. End of "
+               "input exits\n"
+               "the program on a terminal. Otherwise, the program runs until SIGINT or SIGTERM.");
 }
 
 base::Status readTagOptions(const RawNodeOptions& raw, session::LiveSettings& settings) {
     for (const std::string& pair : raw.tags) {
         const std::size_t equals = pair.find('=');
         if (equals == std::string::npos || equals == 0) {
-            return base::Error{base::verbatim("--tag wants KEY=VALUE, \"" + pair + "\" is not")};
+            return base::Error{
+                base::verbatim("Invalid --tag \"" + pair + "\": expected KEY=VALUE")};
         }
         settings.tags[pair.substr(0, equals)] = pair.substr(equals + 1);
     }
@@ -139,8 +150,8 @@ base::Status readTiming(const RawNodeOptions& raw, session::LiveSettings& settin
         {"lan", swim::Timing::Lan}, {"wan", swim::Timing::Wan}, {"local", swim::Timing::Local}};
     const auto found = kNames.find(raw.timing);
     if (found == kNames.end()) {
-        return base::Error{base::verbatim("there is no timing \"" + raw.timing +
-                                          "\"; the timings are lan, wan and local")};
+        return base::Error{
+            base::verbatim("Invalid --timing \"" + raw.timing + "\": expected lan, wan or local")};
     }
     settings.timing = found->second;
     return {};
@@ -151,12 +162,12 @@ base::Status readNode(const RawNodeOptions& raw, session::LiveSettings& settings
         settings.bind += (settings.bind.empty() ? "" : " ") + bind;
     }
     if (raw.protocol < 1 || raw.protocol > 5) {
-        return base::Error{base::verbatim("the protocol version is 1 to 5, " +
-                                          std::to_string(raw.protocol) + " is not")};
+        return base::Error{base::verbatim("Invalid --protocol " + std::to_string(raw.protocol) +
+                                          ": expected 1 to 5")};
     }
     settings.protocolVersion = static_cast<std::uint8_t>(raw.protocol);
     if (!(raw.reclaimAfter >= 0 && raw.reclaimAfter <= 1e9)) {
-        return base::Error{base::verbatim("--reclaim-after wants a number of seconds")};
+        return base::Error{base::verbatim("Invalid --reclaim-after: expected a number of seconds")};
     }
     settings.deadNodeReclaimTime =
         std::chrono::duration_cast<base::Duration>(std::chrono::duration<double>(raw.reclaimAfter));
@@ -167,7 +178,8 @@ base::Status readNode(const RawNodeOptions& raw, session::LiveSettings& settings
 
 ParsedNodeOptions parseNodeOptions(std::vector<std::string> arguments,
                                    const std::optional<std::string>& keysFromEnvironment) {
-    CLI::App app("A member of a memberlist cluster without a screen.", "swimscope-node");
+    CLI::App app("Run a headless memberlist node, or inspect a cluster without joining it.",
+                 "swimscope-node");
     NodeProgramOptions options;
     options.settings.mode = session::AccessMode::Join;
     options.settings.idleBackoff = true;

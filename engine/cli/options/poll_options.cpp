@@ -16,31 +16,31 @@ namespace swimscope::cli {
 
 namespace {
 
-/// Maximum value of --rate.
-constexpr double kMaxRate = 50;
-
 struct PollHelp {
     Subcommand subcommand;
     const char* addresses;
     /// Help text printed after the options and before the common footer.
     const char* footer;
 };
-constexpr std::array<PollHelp, 5> kHelp{{
-    {kFetch, "Members to read",
-     "Shows each member's table and what its application keeps: Serf's clocks and recent events,\n"
-     "Alertmanager's silences. It works through a port-forward.\n"},
-    {kPoll, "Members to begin at",
-     "Says what is wrong with the cluster, what each member is after everything that is known of\n"
-     "it, and how many agree. Where tables name more than 256 hosts outside of the networks (/24,\n"
-     "or /64 of IPv6) of the given addresses, only --everywhere asks these.\n"},
-    {kSampleGossip, "Members to begin at",
-     "Each answer uses up one retransmission of each rumour on it; the end says how many that\n"
-     "were.\n"},
-    {kConnectivity, "Members to begin at", "Shows who reaches whom in which time.\n"},
-    {kDoctor, "Who does not answer",
-     "Says one sentence, the evidence and what to do. It knows another port of a product, a\n"
-     "missing label, keys in the wrong order, a firewall (this computer's own too), a process\n"
-     "that stands still and a load balancer.\n"},
+constexpr std::array<PollHelp, 4> kHelp{{
+    {kMembers, "Fetch the member lists of these nodes",
+     "Prints each node's member list and application state, such as Serf's Lamport clocks and\n"
+     "recent events or Alertmanager's silences. Works through a port forward.\n"},
+    {kStatus, "Discover the cluster through these nodes",
+     "Prints each node's state, the number of member views that agree, the ping round-trip time\n"
+     "(RTT) and the findings. If the member lists contain more than 256 hosts outside the subnets\n"
+     "(/24, or /64 for IPv6) of the given addresses, those hosts are polled only with "
+     "--any-subnet.\n"
+     "\nEach ack consumes one retransmission of every broadcast that it carries. Without --watch,\n"
+     "pinging stops after 2 seconds, and nodes without a result show - as their RTT. If no ping "
+     "is\n"
+     "acked, the command runs for 7 more seconds to check whether UDP is blocked.\n"},
+    {kConnectivity, "Discover the cluster through these nodes",
+     "Prints which nodes can reach each other, with round-trip times.\n"},
+    {kDoctor, "Check these addresses",
+     "Prints the diagnosis, the evidence and the recommended action. Detects problems such as a\n"
+     "wrong port, a missing label, keys in the wrong order, a firewall (including one on this\n"
+     "host), a hung process or a load balancer.\n"},
 }};
 
 /// Raw option values as parsed by CLI11.
@@ -53,53 +53,67 @@ struct RawPollOptions {
 
 void declarePollOptions(CLI::App& app, PollProgramOptions& options, RawPollOptions& raw) {
     session::LiveSettings& settings = options.settings;
-    const PollHelp& printHelp = kHelp[static_cast<std::size_t>(options.subcommand)];
-    app.add_option("address", settings.seeds, printHelp.addresses)
-        ->type_name("HOST[:PORT]")
-        ->required();
+    const PollHelp& help = kHelp[static_cast<std::size_t>(options.subcommand)];
+    app.add_option("address", settings.seeds, help.addresses)->type_name("HOST[:PORT]")->required();
     declareKeys(app, raw.keys);
-    app.add_option("--label", settings.label, "Cluster label");
+    app.add_option("--label", settings.label, "Set the cluster label (default: none)");
     app.add_flag("--skip-inbound-label-check", settings.skipInboundLabelCheck,
-                 "A proxy has taken the label off what comes in");
-    app.add_option("--protocol", raw.protocol, "memberlist protocol to speak (2)")
+                 "Expect incoming traffic without a label, for use behind a proxy that removes it");
+    app.add_option("--protocol", raw.protocol, "Set the memberlist protocol version (default: 2)")
         ->type_name("1|2|3|4|5");
-    app.add_option("--dialect", settings.app,
-                   "How the applications' bytes are read; serf is Consul's and Nomad's too (auto)")
+    app.add_option(
+           "--app", settings.app,
+           "Decode data for this application; use serf for Consul and Nomad (default: auto)")
         ->type_name("auto|plain|serf|alertmanager");
-    app.add_option("--bind", settings.bind, "Where we listen (any address and port)")
+    app.add_option("--bind", settings.bind,
+                   "Listen on this address (default: any address and port)")
         ->type_name("IP:PORT");
-    app.add_option("--advertise", settings.advertise, "Where members reach us (found out)")
+    app.add_option("--advertise", settings.advertise,
+                   "Set the address at which nodes can reach this host (default: auto-detect)")
         ->type_name("IP:PORT");
     app.add_option("--dns-config", settings.dnsConfig,
-                   "File like /etc/resolv.conf that names the DNS server")
+                   "Read the DNS server from this file (default: /etc/resolv.conf)")
         ->type_name("FILE");
-    app.add_option("--record", settings.stateFile,
-                   "Keeps who was known from one start to the next; no keys and no messages")
+    app.add_option("--state-file", settings.stateFile,
+                   "Save known nodes to this file and restore them at startup; keys and messages "
+                   "are not saved")
         ->type_name("FILE");
-    app.add_flag("--everywhere", settings.allowAnySubnet,
-                 "Asks also where tables name many hosts outside of the addresses' own networks");
-    app.add_flag("--json", options.json, "One JSON object a line on standard output");
-    app.add_option("--watch", raw.interval, "Again and again, such as 500ms, 5s, 1m")
+    app.add_flag(
+        "--any-subnet", settings.allowAnySubnet,
+        "Poll hosts outside the subnets of the given addresses, even if there are more than 256");
+    app.add_flag("--json", options.json, "Print one JSON object per line");
+    app.add_option("--watch", raw.interval,
+                   "Repeat at this interval, such as 500ms, 5s or 1m (default: run once)")
         ->type_name("TIME");
-    app.add_option("--for", raw.duration, "Ends after this, such as 30s")->type_name("TIME");
+    app.add_option("--for", raw.duration,
+                   "Exit after at most this time, such as 30s (default: no limit)")
+        ->type_name("TIME");
     if (options.subcommand == PollSubcommand::Doctor) {
-        app.add_option("--name", options.name, "Member that is expected there")->type_name("NODE");
-    } else if (options.subcommand == PollSubcommand::SampleGossip) {
-        app.add_option("--rate", options.perSecond, "Pings a second in all, at most 50 (5)")
-            ->type_name("N");
+        app.add_option("--name", options.name,
+                       "Expect this node at the address (default: any node)")
+            ->type_name("NODE");
     } else if (options.subcommand == PollSubcommand::Connectivity) {
         app.add_option("--rate", options.perSecond,
-                       "Requests a second to one member, at most 50 (1)")
+                       "Set the probe requests per second to each node, up to 50 (default: 1)")
             ->type_name("N");
-    } else if (options.subcommand == PollSubcommand::Poll) {
-        app.add_flag("--find-lost", settings.lookUpFailed,
-                     "Asks Serf agents where those are whom only their own lists remember");
+    } else if (options.subcommand == PollSubcommand::Status) {
+        app.add_flag("--tcp-only", options.tcpOnly, "Poll over TCP only and do not measure RTT");
+        app.add_flag("--gossip", options.printGossip,
+                     "Print the gossip piggybacked on acks; add --watch to follow it");
+        app.add_option("--rate", options.perSecond,
+                       "Set the total pings per second, up to 50 (default: 5 with --watch, "
+                       "otherwise 4 per node)")
+            ->type_name("N");
+        app.add_flag("--locate-failed", settings.lookUpFailed,
+                     "Query Serf agents for the addresses of failed nodes that are no longer in "
+                     "any member list");
     }
     app.footer(
-        printHelp.footer + ("\n" + std::string(kKeyPrivacyNote)) +
-        "Nothing is announced: no member ever lists us. --watch runs until SIGINT or SIGTERM.\n"
-        "Exit status: 0 nothing is wrong and all that was asked for was measured, 1 findings or\n"
-        "members that could not be read, 2 unusable arguments, 3 unreachable or a system error.");
+        help.footer + ("\n" + std::string(kKeyPrivacyNote) + "\n") +
+        "This command does not join the cluster. With --watch, it runs until SIGINT or SIGTERM.\n"
+        "\nExit status: 0 healthy and fully measured, 1 findings or nodes that could not be "
+        "polled,\n"
+        "2 invalid arguments, 3 unreachable cluster or system error.");
 }
 
 base::Status readDurationOption(const char* option, const std::string& text,
@@ -109,9 +123,9 @@ base::Status readDurationOption(const char* option, const std::string& text,
     }
     into = sim::readDuration(text);
     if (!into || *into <= base::Duration{}) {
-        return base::Error{base::verbatim(std::string(option) +
-                                          " wants a time such as 500ms, 5s or 1m, \"" +
-                                          base::truncateText(text, 80) + "\" is not")};
+        return base::Error{base::verbatim("Invalid " + std::string(option) + " \"" +
+                                          base::truncateText(text, 80) +
+                                          "\": expected a duration such as 500ms, 5s or 1m")};
     }
     return {};
 }
@@ -131,8 +145,8 @@ void applyRateOverrides(PollProgramOptions& options) {
 
 base::Status applyRawOptions(const RawPollOptions& raw, PollProgramOptions& options) {
     if (raw.protocol < 1 || raw.protocol > 5) {
-        return base::Error{base::verbatim("the protocol version is 1 to 5, " +
-                                          std::to_string(raw.protocol) + " is not")};
+        return base::Error{base::verbatim("Invalid --protocol " + std::to_string(raw.protocol) +
+                                          ": expected 1 to 5")};
     }
     options.settings.protocolVersion = static_cast<std::uint8_t>(raw.protocol);
     if (base::Status status = readDurationOption("--watch", raw.interval, options.interval);
@@ -143,12 +157,17 @@ base::Status applyRawOptions(const RawPollOptions& raw, PollProgramOptions& opti
         !status) {
         return status;
     }
-    if (!(options.perSecond >= 0 && options.perSecond <= kMaxRate)) {
-        return base::Error{base::verbatim("--rate is a number of up to 50 a second")};
+    if (!(options.perSecond >= 0 && options.perSecond <= kMaxRequestRate)) {
+        return base::Error{base::verbatim("Invalid --rate: expected a number up to 50")};
+    }
+    if (options.tcpOnly && (options.printGossip || options.perSecond > 0)) {
+        return base::Error{base::verbatim(std::string("Cannot combine --tcp-only with ") +
+                                          (options.printGossip ? "--gossip" : "--rate"))};
     }
     options.settings.autoStart = false;
-    options.settings.lookUpFailed =
-        options.settings.lookUpFailed || options.subcommand == PollSubcommand::SampleGossip;
+    if (options.sendsPings()) {
+        options.settings.mode = session::AccessMode::Observe;
+    }
     applyRateOverrides(options);
     auto checked = session::checkSettings(options.settings);
     if (!checked) {

@@ -10,23 +10,33 @@
 
 namespace swimscope::cli {
 
+/// Maximum value of --rate, in requests per second.
+inline constexpr double kMaxRequestRate = 50;
+
 /// Subcommands that inspect a cluster without joining it.
-enum class PollSubcommand : std::uint8_t { Fetch, Poll, SampleGossip, Connectivity, Doctor };
+enum class PollSubcommand : std::uint8_t { Members, Status, Connectivity, Doctor };
 
 struct PollProgramOptions {
-    PollSubcommand subcommand = PollSubcommand::Fetch;
+    PollSubcommand subcommand = PollSubcommand::Members;
     /// Session settings. The seeds are the addresses from the command line.
     session::LiveSettings settings;
     /// Node name that `doctor` expects at the address. Empty accepts any node.
     std::string name;
     bool json = false;
+    /// Disables the pings of `status` (--tcp-only).
+    bool tcpOnly = false;
+    /// Prints the piggybacked gossip that `status` receives (--gossip).
+    bool printGossip = false;
     /// If set, repeats at this interval until the program is stopped (--watch).
     std::optional<base::Duration> interval;
     /// Maximum run time (--for).
     std::optional<base::Duration> duration;
-    /// Requests per second. For gossip sampling, this is the total ping rate. For a connectivity
+    /// Requests per second. For `status`, this is the total ping rate. For a connectivity
     /// measurement, it is the rate per node that is asked to probe. Zero selects the default.
     double perSecond = 0;
+
+    /// Returns true if the command pings the nodes in addition to polling them.
+    bool sendsPings() const { return subcommand == PollSubcommand::Status && !tcpOnly; }
 };
 
 /// Result of parsing; see ParsedNodeOptions.

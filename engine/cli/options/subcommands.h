@@ -15,20 +15,18 @@ struct Subcommand {
     std::string program() const { return std::string("swimscope-node ") + name; }
 };
 
-inline constexpr Subcommand kFetch{"peek", "Reads members' tables without joining."};
-inline constexpr Subcommand kPoll{
-    "sweep", "Reads the table of every member that any of them names, without joining."};
-inline constexpr Subcommand kSampleGossip{
-    "tap", "Pings members in turn and shows the gossip on their answers, without joining."};
-inline constexpr Subcommand kConnectivity{
-    "links", "Asks every member to ping every other, without joining."};
-inline constexpr Subcommand kDoctor{"doctor", "Finds out why a contact fails."};
-inline constexpr Subcommand kLab{"lab", "A cluster to learn on: simulated, or live on loopback."};
-inline constexpr Subcommand kSimulate{"simulate", "A cluster of real nodes in virtual time."};
+inline constexpr Subcommand kMembers{"members", "Print the member list of one or more nodes."};
+inline constexpr Subcommand kStatus{"status", "Show the state of all nodes and diagnose problems."};
+inline constexpr Subcommand kConnectivity{"connectivity",
+                                          "Measure connectivity between all pairs of nodes."};
+inline constexpr Subcommand kDoctor{"doctor",
+                                    "Diagnose why an address cannot be polled or joined."};
+inline constexpr Subcommand kLab{"lab", "Run a lab cluster, either simulated or live on loopback."};
+inline constexpr Subcommand kSimulate{"simulate", "Simulate a cluster in virtual time."};
 inline constexpr Subcommand kStudy{
-    "study", "Experiments in simulation only: the papers', and our own diagnosis's."};
+    "study", "Reproduce published experiments or score the diagnosis in simulation."};
 
-inline constexpr std::array<Subcommand, 8> kSubcommands{
-    kFetch, kPoll, kSampleGossip, kConnectivity, kDoctor, kLab, kSimulate, kStudy};
+inline constexpr std::array<Subcommand, 7> kSubcommands{kMembers, kStatus,   kConnectivity, kDoctor,
+                                                        kLab,     kSimulate, kStudy};
 
 }  // namespace swimscope::cli

@@ -23,10 +23,10 @@ std::string cellText(const poller::LinkProbed* link) {
         return "?";
     }
     if (link->verdict == Verdict::Unreachable) {
-        return link->oneWayDelivered.value_or(false) ? "half" : "NO";
+        return link->oneWayDelivered.value_or(false) ? "one-way" : "FAIL";
     }
     if (!link->rtt) {
-        return "yes";
+        return "ok";
     }
     std::array<char, 48> buffer{};
     std::snprintf(buffer.data(), buffer.size(), "%.1f", base::toMilliseconds(*link->rtt));
@@ -57,13 +57,13 @@ std::string matrixText(const LinkMap& links, const std::set<std::string>& names)
 std::string failedLinkText(const poller::LinkProbed& link) {
     const std::string pair = printableName(link.from) + " -> " + printable(link.to);
     if (link.verdict == Verdict::HelperUnresponsive) {
-        return pair + ": " + printableName(link.from) + " did not say";
+        return pair + ": " + printableName(link.from) + " did not respond to the probe request";
     }
     if (link.oneWayDelivered) {
-        return pair + (*link.oneWayDelivered ? ": packets arrive, answers do not come back"
+        return pair + (*link.oneWayDelivered ? ": packets arrive, but acks do not return"
                                              : ": packets do not arrive");
     }
-    return pair + ": no answer";
+    return pair + ": no ack";
 }
 
 /// Returns true if the reverse direction has a different result.
@@ -92,7 +92,7 @@ std::string connectivityText(const LinkMap& links) {
     }
     std::string text =
         std::to_string(reach) + " of " + std::to_string(links.size()) +
-        " directed pairs reach each other" +
+        " directed pairs are reachable" +
         (unmeasured == 0 ? "\n" : ", " + std::to_string(unmeasured) + " could not be measured\n");
     if (names.size() <= kMaxMatrix && !names.empty()) {
         text += matrixText(links, names);

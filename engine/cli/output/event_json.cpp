@@ -27,7 +27,7 @@ const char* severityName(events::SessionNotice::Severity severity) {
 }
 
 const char* viaName(swim::Via via) {
-    return via == swim::Via::Packet ? "packet" : "stream";
+    return via == swim::Via::Packet ? "udp" : "tcp";
 }
 
 const char* kindName(swim::ProbeKind kind) {
@@ -37,9 +37,9 @@ const char* kindName(swim::ProbeKind kind) {
         case swim::ProbeKind::Indirect:
             return "indirect";
         case swim::ProbeKind::Stream:
-            return "stream";
+            return "tcp";
         case swim::ProbeKind::Application:
-            return "asked";
+            return "manual";
     }
     return "direct";
 }
@@ -86,7 +86,7 @@ public:
     std::string operator()(const swim::SelfRefuted& e) {
         // An incarnation of 0 means that the local node could not refute the suspicion, because the
         // suspicion had the maximum incarnation.
-        JsonLine line = begin(e.incarnation == 0 ? "accused" : "refuted");
+        JsonLine line = begin(e.incarnation == 0 ? "refuteFailed" : "refuted");
         line.add("node", m_self).add("self", true).add("incarnation", e.incarnation);
         if (!e.suspectedBy.empty()) {
             line.add("from", e.suspectedBy);
@@ -99,8 +99,8 @@ public:
             .add("node", m_self)
             .add("self", true)
             .add("other", resolved ? std::string() : e.holder.toString())
-            .add("reason",
-                 resolved ? "our name is ours" : "our name is still held by another address")
+            .add("reason", resolved ? "the name conflict is resolved"
+                                    : "the local node's name is still in use at another address")
             .finish();
     }
     std::string operator()(const swim::MessageReceived& e) {
@@ -148,14 +148,14 @@ public:
         return line.add("reason", e.reason).finish();
     }
     std::string operator()(const swim::CommandResult& e) {
-        JsonLine line = begin("outcome");
+        JsonLine line = begin("result");
         line.add("id", e.id).add("ok", e.ok).add("final", e.final).add("text", e.text);
         if (e.elapsed) {
             line.add("tookMs", base::toMilliseconds(*e.elapsed));
         }
         if (e.coverage) {
             line.add("sentTo", std::uint64_t{e.coverage->sentTo})
-                .add("others", std::uint64_t{e.coverage->peers});
+                .add("peers", std::uint64_t{e.coverage->peers});
         }
         return line.finish();
     }
@@ -177,7 +177,7 @@ public:
         JsonLine line = begin("userEvent");
         line.add("name", e.name).add("lamport", e.lamport).add("coalesce", e.coalesce);
         if (e.historical) {
-            line.add("past", true);
+            line.add("historical", true);
         }
         if (e.consul) {
             line.add("consulId", e.consul->id).add("consulFilters", e.consul->formatFilters());
@@ -201,19 +201,19 @@ public:
         return begin("started")
             .add("node", e.name)
             .add("address", e.address.toString())
-            .add("dialect", e.app)
+            .add("app", e.app)
             .add("label", e.label)
             .add("encrypted", e.encrypted)
             .finish();
     }
     std::string operator()(const events::ConnectionState& e) {
-        JsonLine line = begin("contact");
-        line.add("level", events::accessModeName(e.mode))
+        JsonLine line = begin("connection");
+        line.add("mode", events::accessModeName(e.mode))
             .add("state", events::connectionStateName(e.kind))
             .add("since", isoTime(m_wall - std::chrono::duration_cast<std::chrono::milliseconds>(
                                                m_now - e.since)))
             .add("listedBy", std::uint64_t{e.listedBy})
-            .add("of", std::uint64_t{e.observerCount});
+            .add("observers", std::uint64_t{e.observerCount});
         if (e.measuredNodes > 0) {
             line.add("measured", std::uint64_t{e.measuredNodes});
         }
@@ -229,7 +229,7 @@ public:
         if (e.id == 0) {
             return {};
         }
-        JsonLine line = begin("counters");
+        JsonLine line = begin("metrics");
         line.add("id", e.id);
         for (const NamedMetric& metric : listMetrics(e)) {
             if (metric.fractional) {
@@ -283,8 +283,8 @@ public:
             .finish();
     }
     std::string operator()(const events::ViewpointChanged& e) {
-        JsonLine line = begin("turned");
-        line.add("seenBy", e.name)
+        JsonLine line = begin("viewpointChanged");
+        line.add("viewpoint", e.name)
             .add("jumped", e.reason == events::ViewpointChanged::Reason::Jump);
         if (e.undoneFrom != base::Instant::max()) {
             line.add("undoneFrom", base::toSeconds(e.undoneFrom.time_since_epoch()));
@@ -306,7 +306,7 @@ public:
 
 private:
     JsonLine begin(const char* event) {
-        JsonLine line;
+        JsonLine line = JsonLine::record();
         line.add("event", event).add("at", isoTime(m_wall));
         return line;
     }
@@ -354,7 +354,7 @@ void printJoinsJson(const swim::JoinedBatch& arrived, std::chrono::system_clock:
 }
 
 std::string helpJson() {
-    return JsonLine()
+    return JsonLine::record()
         .add("event", "help")
         .add("at", isoTime(std::chrono::system_clock::now()))
         .add("text", session::helpText())

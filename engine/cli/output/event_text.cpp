@@ -52,15 +52,15 @@ struct TextWriter {
         return "suspected  " + formatMember(e.member) + " by " + printableName(e.from);
     }
     std::string operator()(const swim::SuspicionConfirmed& e) {
-        return "confirmed  " + printableName(e.member.name()) + " suspected by " +
-               printableName(e.from) + " too";
+        return "confirmed  " + printableName(e.member.name()) + " also suspected by " +
+               printableName(e.from);
     }
     std::string operator()(const swim::Refuted& e) {
         return "refuted    " + formatMember(e.member) + " is alive, incarnation " +
                std::to_string(e.member.incarnation);
     }
     std::string operator()(const swim::Died& e) {
-        return "died       " + formatMember(e.member) + " says " + printableName(e.from);
+        return "died       " + formatMember(e.member) + ", reported by " + printableName(e.from);
     }
     std::string operator()(const swim::Left& e) { return "left       " + formatMember(e.member); }
     std::string operator()(const swim::Updated& e) {
@@ -74,19 +74,21 @@ struct TextWriter {
     std::string operator()(const swim::SelfRefuted& e) {
         if (e.incarnation == 0) {
             return e.suspectedBy.empty()
-                       ? "overruled  somebody speaks for us at the highest incarnation there is"
-                       : "accused    by " + printableName(e.suspectedBy) +
-                             ", and no refutation is possible";
+                       ? "conflict   cannot refute a record of the local node: it has the maximum "
+                         "incarnation"
+                       : "suspected  local node by " + printableName(e.suspectedBy) +
+                             ", cannot refute at the maximum incarnation";
         }
-        const std::string reason =
-            e.suspectedBy.empty() ? "a peer still held our old record; we answered"
-                                  : "we answered the suspicion of " + printableName(e.suspectedBy);
+        const std::string reason = e.suspectedBy.empty() ? "a stale record of the local node"
+                                                         : "suspicion of the local node by " +
+                                                               printableName(e.suspectedBy);
         return "refuted    " + reason + " with incarnation " + std::to_string(e.incarnation);
     }
     std::string operator()(const swim::NameTaken& e) {
         return e.holder == base::Endpoint{}
-                   ? "conflict   is over: our name is ours"
-                   : "conflict   our name is still held by " + e.holder.toString() + ", waiting";
+                   ? "conflict   resolved: no other node uses the local node's name"
+                   : "conflict   the local node's name is still in use at " + e.holder.toString() +
+                         ", waiting";
     }
     std::string operator()(const swim::MessageReceived& e) {
         return "message    from " + e.from.toString() + ": " + formatPayload(e.bytes);
@@ -99,7 +101,8 @@ struct TextWriter {
     }
     std::string operator()(const swim::ProbeFailed&) { return {}; }
     std::string operator()(const swim::UdpBlocked& e) {
-        return "warning    " + printableName(e.node) + " answers over TCP only, UDP may be blocked";
+        return "warning    " + printableName(e.node) +
+               " responds over TCP only; UDP may be blocked";
     }
     std::string operator()(const swim::HealthChanged& e) {
         return "health     score " + std::to_string(e.score);
@@ -124,7 +127,7 @@ struct TextWriter {
         const std::string filters = e.consul ? e.consul->formatFilters() : "";
         return "event      " + printableName(e.name) + " " + formatPayload(e.payload) +
                (filters.empty() ? "" : " " + printable(filters)) +
-               (e.historical ? " (from before we came)" : "");
+               (e.historical ? " (sent before the local node joined)" : "");
     }
     std::string operator()(const apps::QueryReceived& e) {
         return "query      " + printableName(e.name) + " from " + printableName(e.from) + " " +
@@ -136,10 +139,10 @@ struct TextWriter {
 
     std::string operator()(const events::SessionStarted& e) {
         return "started    " + printableName(e.name) + " at " + e.address.toString() +
-               ", dialect " + e.app + (e.encrypted ? ", encrypted" : "");
+               ", application " + e.app + (e.encrypted ? ", encrypted" : "");
     }
     std::string operator()(const events::ConnectionState& e) {
-        return std::string("contact    ") + events::connectionStateName(e.kind) + ": " +
+        return std::string("connection ") + events::connectionStateName(e.kind) + ": " +
                printable(e.text.english());
     }
     std::string operator()(const events::SessionNotice& e) {
@@ -149,7 +152,7 @@ struct TextWriter {
     std::string operator()(const events::NodeMetrics& e) {
         std::string text;
         for (const NamedMetric& metric : e.id == 0 ? std::vector<NamedMetric>{} : listMetrics(e)) {
-            text += (text.empty() ? "counter    " : "\ncounter    ") + metric.name + " " +
+            text += (text.empty() ? "metric     " : "\nmetric     ") + metric.name + " " +
                     (metric.fractional ? formatDecimal(metric.value)
                                        : std::to_string(static_cast<std::uint64_t>(metric.value)));
         }
@@ -176,10 +179,10 @@ struct TextWriter {
                (e.running ? " is up" : " is down");
     }
     std::string operator()(const events::ViewpointChanged& e) {
-        const std::string viewpoint = e.name.empty() ? "everybody" : e.name;
+        const std::string viewpoint = e.name.empty() ? "all nodes" : e.name;
         return e.reason == events::ViewpointChanged::Reason::Jump
-                   ? "lab        another instant, seen by " + viewpoint
-                   : "lab        seen by " + viewpoint;
+                   ? "lab        jumped to another time, view from " + viewpoint
+                   : "lab        view from " + viewpoint;
     }
     std::string operator()(const events::SessionEnded& e) {
         return "ended      " + printable(e.reason);

@@ -36,7 +36,7 @@ diagnosis::Finding asResolved(const diagnosis::Finding& finding,
 
 std::string formatFinding(const diagnosis::Finding& finding, const WallAnchor& at) {
     return timeOfDay(at.wall) + " " +
-           (finding.until ? "over: " + printable(finding.text.english()) + "\n"
+           (finding.until ? "resolved: " + printable(finding.text.english()) + "\n"
                           : findingsText(std::span(&finding, 1), at));
 }
 

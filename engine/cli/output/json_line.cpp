@@ -94,6 +94,13 @@ std::string jsonString(std::string_view text) {
     return out;
 }
 
+JsonLine JsonLine::record() {
+    JsonLine line;
+    line.m_text.reserve(kInitialCapacity);
+    line.m_text = kJsonRecordPrefix;
+    return line;
+}
+
 std::string& JsonLine::begin(std::string_view key) {
     if (m_text.empty()) {
         m_text.reserve(kInitialCapacity);

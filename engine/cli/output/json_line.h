@@ -17,10 +17,17 @@ namespace swimscope::cli {
 /// JSON and cannot pose as another name.
 std::string jsonString(std::string_view text);
 
+/// Start of every line that a command prints with --json. Increment the schema version when an
+/// event or key is removed or changes its meaning.
+inline constexpr const char* kJsonRecordPrefix = R"({"schema":1)";
+
 /// Builds one flat JSON object on a single line. Fields appear in the order in which they are
 /// added.
 class JsonLine {
 public:
+    /// Starts a top-level object with the schema version. Nested objects use the constructor.
+    static JsonLine record();
+
     JsonLine& add(std::string_view key, std::string_view value);
     JsonLine& add(std::string_view key, const char* value) {
         return add(key, std::string_view(value));

@@ -22,7 +22,7 @@ const char* actualStateName(session::HostStatus truth) {
         case session::HostStatus::Left:
             return "left";
         case session::HostStatus::Isolated:
-            return "cut off";
+            return "isolated";
     }
     return "";
 }
@@ -103,29 +103,31 @@ std::string LabNodePrinter::formatLine(const session::LabFrame& frame, std::size
     const NodeState now = nodeState(frame, index);
     if (!m_json) {
         std::string text = "node       " + printableName(now.name) + " (" + now.address + ") ";
-        text += now.external ? "from outside, " : "";
-        text += std::string(actualStateName(now.truth)) + ", believed " +
+        text += now.external ? "external, " : "";
+        text += std::string(actualStateName(now.truth)) + ", reported as " +
                 reportedStateName(now.reported);
         const std::uint32_t dead = countVotes(now.votes, swim::State::Dead);
         const std::uint32_t suspect = countVotes(now.votes, swim::State::Suspect);
-        text += ", suspected by " + std::to_string(suspect) + ", dead for " + std::to_string(dead);
+        text += ", suspected by " + std::to_string(suspect) + ", marked dead by " +
+                std::to_string(dead);
         for (const auto& [name, state] : now.nonAlive) {
-            text += ", holds " + printable(name) + " " + state;
+            text += ", reports " + printable(name) + " " + state;
         }
         return text + "\n";
     }
-    JsonLine json;
-    json.add("event", "lab_node").add("at", base::toSeconds(frame.now.time_since_epoch()));
+    JsonLine json = JsonLine::record();
+    json.add("event", "labNode").add("at", base::toSeconds(frame.now.time_since_epoch()));
     json.add("number", frame.nodes[index].id).add("node", now.name).add("address", now.address);
-    json.add("live", frame.live).add("outside", now.external);
-    json.add("truth", actualStateName(now.truth)).add("belief", reportedStateName(now.reported));
+    json.add("live", frame.live).add("external", now.external);
+    json.add("actualState", actualStateName(now.truth))
+        .add("reportedState", reportedStateName(now.reported));
     json.add("incarnation", frame.nodes[index].incarnation);
     json.add("health", frame.nodes[index].health);
     json.add("suspect", countVotes(now.votes, swim::State::Suspect));
     json.add("dead", countVotes(now.votes, swim::State::Dead));
     json.add("left", countVotes(now.votes, swim::State::Left));
     if (now.polled) {
-        json.add("doubts", now.nonAlive);
+        json.add("notAlive", now.nonAlive);
     }
     return json.finish();
 }

@@ -12,7 +12,7 @@ void addTimings(std::vector<NamedMetric>& list, const std::string& name,
     const auto count = static_cast<double>(timings.count);
     list.push_back({name + ".count", count});
     list.push_back({name + ".meanMs", timings.count == 0 ? 0 : total / count, true});
-    list.push_back({name + ".longestMs", base::toMilliseconds(timings.max), true});
+    list.push_back({name + ".maxMs", base::toMilliseconds(timings.max), true});
 }
 
 }  // namespace
@@ -46,7 +46,7 @@ std::vector<NamedMetric> listMetrics(const events::NodeMetrics& metrics) {
     add("msg.dead", c.deadApplied);
     add("msg.duplicate", c.duplicates);
     add("msg.rejected", c.rejected);
-    add("msg.pingsForOthers", c.misdirectedPings);
+    add("msg.misdirectedPings", c.misdirectedPings);
     add("refutations", c.refutations);
     add("queue.broadcasts", c.queued);
     addTimings(list, "probeNode", c.probeTimes);
@@ -54,7 +54,7 @@ std::vector<NamedMetric> listMetrics(const events::NodeMetrics& metrics) {
     add("gossip.count", c.gossipRounds);
     addTimings(list, "pushPullNode", c.pushPullTimes);
     add("pushPullNode.refused", c.pushPullsRefused);
-    add("mailbox.dropped", metrics.dropped);
+    add("events.dropped", metrics.dropped);
     return list;
 }
 

@@ -16,7 +16,7 @@ namespace {
 using WallTime = std::chrono::system_clock::time_point;
 
 JsonLine line(const char* event, WallTime wall) {
-    JsonLine line;
+    JsonLine line = JsonLine::record();
     line.add("event", event).add("at", isoTime(wall));
     return line;
 }
@@ -42,22 +42,22 @@ std::string memberJson(const poller::MemberView& view, const poller::ViewRow& ro
     return json.finish();
 }
 
-/// Visitor that formats an application state as one "state" line plus one line per item.
+/// Visitor that formats an application state as one "appState" line plus one line per item.
 struct StateJson {
     const poller::MemberView& view;
     WallTime wall;
 
     std::string operator()(const std::monostate&) const {
         return view.userState.empty() ? ""
-                                      : line("state", wall)
+                                      : line("appState", wall)
                                             .add("observer", view.observer)
-                                            .add("dialect", "")
+                                            .add("app", "")
                                             .add("bytes", std::uint64_t{view.userState.size()})
                                             .finish();
     }
     std::string operator()(const apps::RingState& state) const {
         std::string lines =
-            line("state", wall).add("observer", view.observer).add("dialect", "dskit").finish();
+            line("appState", wall).add("observer", view.observer).add("app", "dskit").finish();
         for (const apps::RingState::Ring& ring : state.rings) {
             for (const apps::RingInstance& instance : ring.instances) {
                 lines += line("ringInstance", wall)
@@ -71,12 +71,12 @@ struct StateJson {
                              .finish();
             }
         }
-        return lines + unreadJson(state.undecoded);
+        return lines + undecodedJson(state.undecoded);
     }
     std::string operator()(const apps::SerfPushPull& state) const {
-        std::string lines = line("state", wall)
+        std::string lines = line("appState", wall)
                                 .add("observer", view.observer)
-                                .add("dialect", "serf")
+                                .add("app", "serf")
                                 .add("memberClock", state.ltime)
                                 .add("eventClock", state.eventLTime)
                                 .add("queryClock", state.queryLTime)
@@ -95,24 +95,24 @@ struct StateJson {
         return lines;
     }
     std::string operator()(const apps::AlertmanagerState& state) const {
-        std::string lines = line("state", wall)
+        std::string lines = line("appState", wall)
                                 .add("observer", view.observer)
-                                .add("dialect", "alertmanager")
+                                .add("app", "alertmanager")
                                 .add("product", state.product)
-                                .add("organisations", state.organizations)
+                                .add("organizations", state.organizations)
                                 .add("silences", std::uint64_t{state.silences.size()})
                                 .add("notifications", std::uint64_t{state.notifications.size()})
                                 .finish();
         for (const apps::AlertmanagerSilence& silence : state.silences) {
             lines += silenceJson(silence);
         }
-        return lines + unreadJson(state.undecoded);
+        return lines + undecodedJson(state.undecoded);
     }
 
-    std::string unreadJson(const std::vector<apps::UndecodedPart>& parts) const {
+    std::string undecodedJson(const std::vector<apps::UndecodedPart>& parts) const {
         std::string lines;
         for (const apps::UndecodedPart& part : parts) {
-            lines += line("unreadPart", wall)
+            lines += line("undecodedPart", wall)
                          .add("observer", view.observer)
                          .add("name", part.name)
                          .add("bytes", std::uint64_t{part.size})
@@ -133,7 +133,7 @@ struct StateJson {
             .add("createdBy", silence.createdBy)
             .add("comment", silence.comment);
         if (!silence.organization.empty()) {
-            json.add("organisation", silence.organization);
+            json.add("organization", silence.organization);
         }
         if (silence.startsAt) {
             json.add("startsAt", isoTime(*silence.startsAt));
@@ -159,15 +159,15 @@ const char* gossipName(poller::GossipKind kind) {
     return "user";
 }
 
-/// Returns the legacy verdict name that existing scripts expect, or the cause's own name if there
-/// is none.
-std::string_view legacyVerdictName(const diagnosis::EndpointDiagnosis& finding) {
+/// Returns the "verdict" of a diagnosis line. Causes without a verdict of their own use the cause
+/// name.
+std::string_view diagnosisVerdictName(const diagnosis::EndpointDiagnosis& finding) {
     if (finding.healthy()) {
         return "healthy";
     }
     switch (*finding.cause) {
         case diagnosis::CauseCode::Hung:
-            return "accepts-but-mute";
+            return "unresponsive";
         case diagnosis::CauseCode::NoKey:
             return "encrypted";
         case diagnosis::CauseCode::PartlyEncrypted:
@@ -175,7 +175,7 @@ std::string_view legacyVerdictName(const diagnosis::EndpointDiagnosis& finding) 
         case diagnosis::CauseCode::VersionDiffers:
             return "version-mismatch";
         case diagnosis::CauseCode::NotMemberlist:
-            return "garbage";
+            return "not-memberlist";
         case diagnosis::CauseCode::BrokenOff:
         case diagnosis::CauseCode::Busy:
             return "partial";
@@ -187,7 +187,7 @@ std::string_view legacyVerdictName(const diagnosis::EndpointDiagnosis& finding) 
 std::string_view inboundName(diagnosis::InboundStatus inbound) {
     switch (inbound) {
         case diagnosis::InboundStatus::NotRequested:
-            return "not asked";
+            return "not requested";
         case diagnosis::InboundStatus::NotMeasured:
             return "not measured";
         case diagnosis::InboundStatus::Open:
@@ -207,30 +207,30 @@ struct PollerEventJson {
     std::string operator()(const poller::EndpointChecked&) const { return {}; }
     std::string operator()(const poller::PollerResult&) const { return {}; }
     std::string operator()(const poller::FetchFailed& e) const {
-        return line("unanswered", wall)
+        return line("pollFailed", wall)
             .add("address", e.address.toString())
             .add("node", e.name)
             .add("reason", e.reason)
-            .add("how", poller::fetchErrorName(e.error))
-            .add("heldGone", e.presumedDown)
+            .add("error", poller::fetchErrorName(e.error))
+            .add("presumedDown", e.presumedDown)
             .finish();
     }
     std::string operator()(const poller::PollProgress& e) const {
         if (!e.done) {
             return {};
         }
-        return line("sweep", wall)
+        return line("poll", wall)
             .add("round", e.round)
             .add("known", std::uint64_t{e.known})
-            .add("answered", std::uint64_t{e.answered})
+            .add("responded", std::uint64_t{e.answered})
             .add("failed", std::uint64_t{e.failed})
-            .add("leftAlone", std::uint64_t{e.skipped})
+            .add("skipped", std::uint64_t{e.skipped})
             .add("tookMs", base::toMilliseconds(e.elapsed))
             .finish();
     }
     std::string operator()(const poller::GossipReceived& e) const {
-        JsonLine json = line("rumour", wall);
-        json.add("kind", gossipName(e.kind)).add("teller", e.sender);
+        JsonLine json = line("gossip", wall);
+        json.add("kind", gossipName(e.kind)).add("sender", e.sender);
         if (e.kind != poller::GossipKind::User) {
             json.add("node", e.node).add("incarnation", e.incarnation);
         }
@@ -240,12 +240,12 @@ struct PollerEventJson {
         if (!e.bytes.empty()) {
             json.addBytes(e.bytes);
         }
-        return json.add("first", e.isFirst).add("tellers", std::uint64_t{e.senderCount}).finish();
+        return json.add("first", e.isFirst).add("senders", std::uint64_t{e.senderCount}).finish();
     }
     std::string operator()(const poller::PingCompleted& e) const {
         JsonLine json = line("ping", wall);
         json.add("node", e.node).add("address", e.address.toString());
-        json.add("by", e.viaTcp ? "stream" : "datagram");
+        json.add("via", e.viaTcp ? "tcp" : "udp");
         return addTime(json, "rttMs", e.rtt).finish();
     }
     std::string operator()(const poller::LinkProbed& e) const {
@@ -258,7 +258,7 @@ struct PollerEventJson {
         }
         addTime(json, "rttMs", e.rtt);
         if (e.oneWayDelivered) {
-            json.add("delivers", *e.oneWayDelivered);
+            json.add("oneWayDelivered", *e.oneWayDelivered);
         }
         if (e.probeTimeout) {
             addTime(json, "probeTimeoutMs", e.probeTimeout);
@@ -266,10 +266,10 @@ struct PollerEventJson {
         return json.finish();
     }
     std::string operator()(const poller::ReverseProbeReceived& e) const {
-        JsonLine json = line("pulse", wall);
+        JsonLine json = line("reverseProbe", wall);
         json.add("node", e.node)
-            .add("claimedName", e.advertisedName)
-            .add("claimedAddress", e.advertisedAddress.toString())
+            .add("advertisedName", e.advertisedName)
+            .add("advertisedAddress", e.advertisedAddress.toString())
             .add("source", e.source.toString())
             .add("seqNo", e.seqNo)
             .add("restarted", e.restarted);
@@ -293,12 +293,12 @@ struct PollerEventJson {
 
 std::string memberViewJson(const poller::MemberView& view, const diagnosis::ViewMatrix& views,
                            base::Instant now, std::string_view app, WallTime wall) {
-    JsonLine answer = line("answer", wall);
+    JsonLine answer = line("memberList", wall);
     answer.add("observer", view.observer)
         .add("address", view.address.toString())
-        .add("expected", view.expectedName)
-        .add("before", view.nameBefore)
-        .add("after", view.nameAfter)
+        .add("expectedName", view.expectedName)
+        .add("nameBefore", view.nameBefore)
+        .add("nameAfter", view.nameAfter)
         .add("members", std::uint64_t{view.rows.size()})
         .add("bytes", std::uint64_t{view.wireBytes})
         .add("tookMs", base::toMilliseconds(view.elapsed()))
@@ -332,7 +332,7 @@ std::string diagnosisJson(const diagnosis::EndpointDiagnosis& finding, WallTime 
         evidence += item + '\n';
     }
     return line("diagnosis", wall)
-        .add("verdict", legacyVerdictName(finding))
+        .add("verdict", diagnosisVerdictName(finding))
         .add("cause", finding.cause ? diagnosis::causeName(*finding.cause) : "")
         .add("address", finding.address.toString())
         .add("node", finding.node)
@@ -340,19 +340,19 @@ std::string diagnosisJson(const diagnosis::EndpointDiagnosis& finding, WallTime 
         .add("evidence", evidence)
         .add("bytes", base::toHex(finding.bytes))
         .add("advice", finding.advice.english())
-        .add("pingsUs", inboundName(finding.inbound))
-        .add("joining", finding.joinAdvice.english())
+        .add("inboundUdp", inboundName(finding.inbound))
+        .add("joinAdvice", finding.joinAdvice.english())
         .finish();
 }
 
 std::string trafficJson(const events::PollerMetrics& cost, WallTime wall) {
-    return line("cost", wall)
-        .add("peeks", cost.fetches)
+    return line("traffic", wall)
+        .add("polls", cost.fetches)
         .add("failed", cost.failed)
         .add("pings", cost.pings)
-        .add("borrowed", cost.indirectProbes)
-        .add("rumours", cost.gossip)
-        .add("datagramsSent", cost.datagramsSent)
+        .add("indirectProbes", cost.indirectProbes)
+        .add("gossip", cost.gossip)
+        .add("packetsSent", cost.datagramsSent)
         .add("bytesSent", cost.bytesSent)
         .add("bytesReceived", cost.bytesReceived)
         .add("rejected", cost.rejected)

@@ -11,8 +11,8 @@
 /// Functions that format poller output as JSON lines. Every line has at least "event" and "at".
 namespace swimscope::cli {
 
-/// Returns an "answer" line, a "member" line per row, and "state" lines if `app` can decode the
-/// application state. The age of each reported state is computed from `views`, which must not
+/// Returns a "memberList" line, a "member" line per row, and "appState" lines if `app` can decode
+/// the application state. The age of each reported state is computed from `views`, which must not
 /// include this view yet.
 std::string memberViewJson(const poller::MemberView& view, const diagnosis::ViewMatrix& views,
                            base::Instant now, std::string_view app,

@@ -12,10 +12,30 @@
 
 namespace swimscope::cli {
 
+namespace {
+
+bool isPingTarget(const poller::MemberView& view) {
+    return !view.observer.empty() && !view.tcpOnly;
+}
+
+/// Sets every RTT to zero, so that jitter alone does not count as a change of the table.
+PingResults withoutRtts(PingResults pings) {
+    for (auto& [node, rtt] : pings) {
+        if (rtt) {
+            rtt = base::Duration{};
+        }
+    }
+    return pings;
+}
+
+}  // namespace
+
 PollPrinter::PollPrinter(const PollProgramOptions& options)
     : m_subcommand(options.subcommand),
       m_json(options.json),
       m_repeats(options.interval.has_value()),
+      m_sendsPings(options.sendsPings()),
+      m_printGossip(options.printGossip),
       m_app(options.settings.app),
       m_status(std::make_shared<const diagnosis::ClusterStatus>()),
       m_repeatFilter(options.json) {}
@@ -30,18 +50,16 @@ std::string PollPrinter::handle(const events::EventRecord& report) {
         return onStatus(update->status, now);
     }
     if (const auto* change = std::get_if<diagnosis::Change>(&report.event)) {
-        return m_json && isStreaming() ? changeJson(*change, now) : "";
+        return m_json && m_repeats ? changeJson(*change, now) : "";
     }
     if (const auto* diagnosed = std::get_if<events::EndpointDiagnosed>(&report.event)) {
-        // The diagnosis replaces the plain "no response" line for this address.
+        // The diagnosis replaces the plain "failed" line for this address.
         m_explained.insert(diagnosed->finding->address);
         return {};
     }
     if (const auto* cost = std::get_if<events::PollerMetrics>(&report.event)) {
         m_traffic = *cost;
-        return m_json && m_subcommand == PollSubcommand::SampleGossip
-                   ? trafficJson(*cost, report.wallTime)
-                   : "";
+        return m_json && m_printGossip && m_repeats ? trafficJson(*cost, report.wallTime) : "";
     }
     return {};
 }
@@ -56,16 +74,21 @@ std::string PollPrinter::onEvent(const poller::PollerEvent& event,
         m_unanswered[silent->address] = *silent;
     } else if (const auto* link = std::get_if<poller::LinkProbed>(&event)) {
         m_links[{link->from, link->to}] = *link;
-    } else if (pinged != nullptr) {
-        m_pings[pinged->node] = m_pings[pinged->node] || pinged->rtt;
+    } else if (pinged != nullptr && !pinged->viaTcp) {
+        m_pings[pinged->node] = pinged->rtt;
     } else if (const auto* progress = std::get_if<poller::PollProgress>(&event)) {
         m_skippedCount = progress->skipped;
     }
-    if (m_json) {
-        return m_rowsPrinted ? std::string() : pollerEventJson(event, report.wallTime);
+    const bool isGossip = std::holds_alternative<poller::GossipReceived>(event);
+    if (isGossip && m_sendsPings && !m_printGossip) {
+        return {};
     }
-    // Successful pings are routine and are not printed.
-    if (m_subcommand != PollSubcommand::SampleGossip || (pinged != nullptr && pinged->rtt)) {
+    if (m_json) {
+        const bool isPingOutput = m_sendsPings && (isGossip || pinged != nullptr);
+        return m_rowsPrinted && !isPingOutput ? std::string()
+                                              : pollerEventJson(event, report.wallTime);
+    }
+    if (!m_printGossip || !(isGossip || std::holds_alternative<poller::InputRejected>(event))) {
         return {};
     }
     const std::string line = gossipText(event);
@@ -84,26 +107,24 @@ std::string PollPrinter::onView(const poller::MemberViewRef& view,
 std::string PollPrinter::onStatus(const diagnosis::ClusterStatusRef& status,
                                   const WallAnchor& now) {
     const diagnosis::ClusterStatusRef before = std::exchange(m_status, status);
-    return isStreaming() && (m_json || m_subcommand == PollSubcommand::SampleGossip)
-               ? formatFindingChanges(*before, *m_status, now, m_json)
-               : "";
+    return m_json && m_repeats ? formatFindingChanges(*before, *m_status, now, m_json) : "";
 }
 
-std::string PollPrinter::tableText() const {
+std::string PollPrinter::tableText(const PingResults& pings) const {
     std::string text;
-    if (m_subcommand == PollSubcommand::Fetch) {
+    if (m_subcommand == PollSubcommand::Members) {
         for (const auto& [address, view] : m_views) {
             text += (text.empty() ? "" : "\n") + viewText(*view, m_app);
         }
-    } else if (m_subcommand == PollSubcommand::Poll && !m_status->members.empty()) {
-        text = membersText(*m_status, *m_lastEvent);
+    } else if (m_subcommand == PollSubcommand::Status && !m_status->members.empty()) {
+        text = membersText(*m_status, *m_lastEvent, m_sendsPings ? &pings : nullptr);
     } else if (m_subcommand == PollSubcommand::Connectivity && !m_links.empty()) {
         text = connectivityText(m_links);
     }
     // List the addresses that did not respond, unless a diagnosis or a finding already covers them.
     // A poll of the whole cluster produces a finding for each unreachable member.
     for (const auto& [address, silent] : m_unanswered) {
-        const bool explained = (m_subcommand == PollSubcommand::Poll && !silent.name.empty()) ||
+        const bool explained = (m_subcommand == PollSubcommand::Status && !silent.name.empty()) ||
                                m_explained.count(address) > 0;
         text += explained ? "" : gossipText(silent) + "\n";
     }
@@ -113,12 +134,12 @@ std::string PollPrinter::tableText() const {
 std::string PollPrinter::finishRound(WallTime wall, base::Instant now) {
     m_roundPrinted = true;
     m_complete = isComplete();
-    std::string text = m_json ? roundJson({now, wall}) : roundText();
+    std::string text = m_json ? roundJson({now, wall}) : roundText(m_pings);
     if (!m_json) {
-        if (text == m_lastText) {
+        const std::string comparable =
+            m_sendsPings && m_repeats ? roundText(withoutRtts(m_pings)) : text;
+        if (std::exchange(m_lastText, comparable) == comparable) {
             text.clear();
-        } else {
-            m_lastText = text;
         }
         if (!text.empty() && m_repeats) {
             text = timeOfDay(wall) + "\n" + text + "\n";
@@ -132,15 +153,15 @@ std::string PollPrinter::finishRound(WallTime wall, base::Instant now) {
 
 std::string PollPrinter::roundJson(const WallAnchor& now) const {
     std::string text = verdictsJson(*m_status, now);
-    for (std::size_t i = 0; i < m_status->findings.size() && !isStreaming(); ++i) {
+    for (std::size_t i = 0; i < m_status->findings.size() && !m_repeats; ++i) {
         text += findingJson(m_status->findings[i], now);
     }
     return text;
 }
 
 /// Returns the cluster headline, the subcommand's table and the findings.
-std::string PollPrinter::roundText() const {
-    if (m_subcommand == PollSubcommand::SampleGossip || m_subcommand == PollSubcommand::Doctor) {
+std::string PollPrinter::roundText(const PingResults& pings) const {
+    if (m_subcommand == PollSubcommand::Doctor) {
         return {};
     }
     // Omit the headline if no member is known. The diagnosis of the seeds explains why.
@@ -148,7 +169,7 @@ std::string PollPrinter::roundText() const {
                            ? std::string()
                            : printable(m_status->headline.text.english()) + "\n";
     for (const std::string& part :
-         {tableText(), m_lastEvent ? findingsText(m_status->findings, *m_lastEvent) : ""}) {
+         {tableText(pings), m_lastEvent ? findingsText(m_status->findings, *m_lastEvent) : ""}) {
         text += (text.empty() || part.empty() ? "" : "\n") + part;
     }
     return text;
@@ -156,17 +177,14 @@ std::string PollPrinter::roundText() const {
 
 std::string PollPrinter::finish(std::chrono::system_clock::time_point wall) {
     std::string text;
-    if (m_lastEvent && !m_roundPrinted && m_subcommand != PollSubcommand::SampleGossip &&
-        m_subcommand != PollSubcommand::Doctor) {
+    if (m_lastEvent && !m_roundPrinted && m_subcommand != PollSubcommand::Doctor) {
         // The time limit expired during the first round, so print the partial results.
         text = finishRound(m_lastEvent->wall, m_lastEvent->instant);
     }
     if (m_json) {
         return text + trafficJson(m_traffic, wall);
     }
-    return m_subcommand == PollSubcommand::SampleGossip
-               ? timeOfDay(wall) + " " + trafficText(m_traffic) + "\n"
-               : text;
+    return m_printGossip ? text + timeOfDay(wall) + " " + trafficText(m_traffic) + "\n" : text;
 }
 
 std::string PollPrinter::formatDiagnosis(const diagnosis::EndpointDiagnosis& finding,
@@ -177,7 +195,7 @@ std::string PollPrinter::formatDiagnosis(const diagnosis::EndpointDiagnosis& fin
 /// Returns true if every request of this round got a complete response.
 bool PollPrinter::isComplete() const {
     switch (m_subcommand) {
-        case PollSubcommand::Fetch:
+        case PollSubcommand::Members:
             return m_unanswered.empty() &&
                    std::none_of(m_views.begin(), m_views.end(),
                                 [](const auto& entry) { return entry.second->partial; });
@@ -185,10 +203,7 @@ bool PollPrinter::isComplete() const {
             return std::all_of(m_links.begin(), m_links.end(), [](const auto& entry) {
                 return entry.second.verdict == poller::LinkProbed::Verdict::Reachable;
             });
-        case PollSubcommand::SampleGossip:
-            return std::all_of(m_pings.begin(), m_pings.end(),
-                               [](const auto& entry) { return entry.second; });
-        case PollSubcommand::Poll:
+        case PollSubcommand::Status:
             // A known member that does not respond still gets a verdict, so the poll counts as
             // complete. An unresponsive address without a node name was requested explicitly, so it
             // makes the poll incomplete.
@@ -199,6 +214,24 @@ bool PollPrinter::isComplete() const {
             break;
     }
     return true;
+}
+
+std::size_t PollPrinter::pingTargetCount() const {
+    return static_cast<std::size_t>(
+        std::count_if(m_views.begin(), m_views.end(),
+                      [](const auto& entry) { return isPingTarget(*entry.second); }));
+}
+
+bool PollPrinter::hasAllPingResults() const {
+    return std::all_of(m_views.begin(), m_views.end(), [this](const auto& entry) {
+        return !isPingTarget(*entry.second) || m_pings.contains(entry.second->observer);
+    });
+}
+
+bool PollPrinter::areAllPingsLost() const {
+    return !m_pings.empty() && std::none_of(m_pings.begin(), m_pings.end(), [](const auto& entry) {
+        return entry.second.has_value();
+    });
 }
 
 bool PollPrinter::hasMemberWithoutAddress() const {
@@ -212,10 +245,10 @@ bool PollPrinter::isHealthy() const {
     const bool hasProblem = std::any_of(findings.begin(), findings.end(), [](const auto& finding) {
         return finding.severity != diagnosis::Severity::Info;
     });
-    // The overall cluster health does not apply to PollSubcommand::Fetch, which only retrieves
+    // The overall cluster health does not apply to PollSubcommand::Members, which only retrieves
     // individual member lists.
     return !hasProblem && m_complete &&
-           (m_subcommand == PollSubcommand::Fetch || m_status->headline.healthy);
+           (m_subcommand == PollSubcommand::Members || m_status->headline.healthy);
 }
 
 }  // namespace swimscope::cli

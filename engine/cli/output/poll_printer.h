@@ -11,6 +11,7 @@
 #include "engine/cli/options/poll_options.h"
 #include "engine/cli/output/connectivity_text.h"
 #include "engine/cli/output/repeat_filter.h"
+#include "engine/cli/output/status_text.h"
 #include "engine/cli/output/wall_time.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/events/event_record.h"
@@ -26,7 +27,7 @@ public:
 
     std::string handle(const events::EventRecord& report);
     /// Returns the output for a finished round. Text output is omitted if it is unchanged since the
-    /// last round.
+    /// last round, apart from the RTT values.
     std::string finishRound(std::chrono::system_clock::time_point wall, base::Instant now);
     /// Returns the final output, including the traffic totals where applicable.
     std::string finish(std::chrono::system_clock::time_point wall);
@@ -46,6 +47,13 @@ public:
     /// events only update the verdicts and findings.
     void beginRecheck() { m_rowsPrinted = true; }
 
+    /// Returns the number of nodes that responded to this round's poll and support UDP pings.
+    std::size_t pingTargetCount() const;
+    /// Returns true if each of those nodes has a ping result, either an ack or a timeout.
+    bool hasAllPingResults() const;
+    /// Returns true if there are ping results and none of them is an ack.
+    bool areAllPingsLost() const;
+
     /// Returns true if there are no problems and all requested measurements succeeded.
     bool isHealthy() const;
 
@@ -56,16 +64,17 @@ private:
     std::string onView(const poller::MemberViewRef& view, const events::EventRecord& report);
     std::string onStatus(const diagnosis::ClusterStatusRef& status, const WallAnchor& now);
     std::string roundJson(const WallAnchor& now) const;
-    std::string roundText() const;
-    std::string tableText() const;
+    std::string roundText(const PingResults& pings) const;
+    std::string tableText(const PingResults& pings) const;
     bool isComplete() const;
-    /// Returns true if the run is continuous. Each finding is then printed when it appears and
-    /// again when it is resolved.
-    bool isStreaming() const { return m_repeats || m_subcommand == PollSubcommand::SampleGossip; }
 
     const PollSubcommand m_subcommand;
     const bool m_json;
+    /// True if the run is continuous. JSON output then has a line for each finding when it appears
+    /// and another when it is resolved.
     const bool m_repeats;
+    const bool m_sendsPings;
+    const bool m_printGossip;
     const std::string m_app;
     /// Time of the last event.
     std::optional<WallAnchor> m_lastEvent;
@@ -80,8 +89,7 @@ private:
     /// Unresponsive addresses for which a diagnosis has been printed.
     std::set<base::Endpoint> m_explained;
     LinkMap m_links;
-    /// For each node name, whether any gossip sampling ping was answered.
-    std::map<std::string, bool> m_pings;
+    PingResults m_pings;
     events::PollerMetrics m_traffic;
     bool m_rowsPrinted = false;
     /// Value of isComplete() at the end of the last round.

@@ -20,27 +20,21 @@ namespace {
 constexpr std::size_t kMaxListedRows = 50;
 constexpr std::size_t kMaxNamesListed = 10;
 
-std::string formatRtt(base::Duration duration) {
-    std::array<char, 48> buffer{};
-    std::snprintf(buffer.data(), buffer.size(), "%.1f ms", base::toMilliseconds(duration));
-    return buffer.data();
-}
-
 std::string pluralize(std::size_t count, const std::string& noun) {
     return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");
 }
 
 std::string observerName(const poller::MemberView& view) {
-    return view.observer.empty() ? "somebody" : printableName(view.observer);
+    return view.observer.empty() ? "Unidentified node" : printableName(view.observer);
 }
 
-std::string unreadText(const std::vector<apps::UndecodedPart>& parts) {
+std::string undecodedText(const std::vector<apps::UndecodedPart>& parts) {
     std::string text;
     for (std::size_t i = 0; i < parts.size(); ++i) {
         if (i == kMaxListedRows) {
             return text + "  ...\n";
         }
-        text += "  not read: " + printable(parts[i].name) + ", " +
+        text += "  not decoded: " + printable(parts[i].name) + ", " +
                 pluralize(parts[i].size, "byte") + "\n";
     }
     return text;
@@ -50,9 +44,10 @@ struct StateText {
     const poller::MemberView& view;
 
     std::string operator()(const std::monostate&) const {
-        return view.userState.empty() ? ""
-                                      : "The application's state is not known here: " +
-                                            pluralize(view.userState.size(), "byte") + "\n";
+        return view.userState.empty()
+                   ? ""
+                   : "Unrecognized application state: " + pluralize(view.userState.size(), "byte") +
+                         "\n";
     }
     std::string operator()(const apps::RingState& state) const {
         std::string text;
@@ -68,20 +63,20 @@ struct StateText {
             }
             text += "\n";
         }
-        return text + unreadText(state.undecoded);
+        return text + undecodedText(state.undecoded);
     }
     std::string operator()(const apps::SerfPushPull& state) const {
-        std::string text = "Serf: clocks " + std::to_string(state.ltime) + " member, " +
-                           std::to_string(state.eventLTime) + " event, " +
-                           std::to_string(state.queryLTime) + " query; " +
-                           pluralize(state.leftMembers.size(), "member") + " left\n";
+        std::string text = "Serf: member clock " + std::to_string(state.ltime) + ", event clock " +
+                           std::to_string(state.eventLTime) + ", query clock " +
+                           std::to_string(state.queryLTime) + "; " +
+                           pluralize(state.leftMembers.size(), "node") + " marked as left\n";
         std::size_t left = kMaxListedRows;
         for (const apps::SerfEventSlot& slot : apps::recentEvents(state)) {
             for (const apps::SerfSlotEvent& event : slot.events) {
                 if (left-- == 0) {
                     return text + "  ...\n";
                 }
-                text += "  event " + printableName(event.name) + " at " +
+                text += "  event " + printableName(event.name) + " at Lamport time " +
                         std::to_string(slot.ltime) + ", " +
                         pluralize(event.payload.size(), "byte") + "\n";
             }
@@ -93,7 +88,7 @@ struct StateText {
             std::string(state.product) + ": " + pluralize(state.silences.size(), "silence") + ", " +
             pluralize(state.notifications.size(), "notification") +
             (state.organizations.empty() ? ""
-                                         : " of organisation " + namesText(state.organizations)) +
+                                         : " in organization " + namesText(state.organizations)) +
             "\n";
         for (std::size_t i = 0; i < state.silences.size(); ++i) {
             if (i == kMaxListedRows) {
@@ -104,10 +99,10 @@ struct StateText {
             text += "  silence " + printable(silence.id) + " by " + printable(silence.createdBy) +
                     (silence.organization.empty()
                          ? ""
-                         : " in organisation " + printable(silence.organization)) +
+                         : " in organization " + printable(silence.organization)) +
                     ": " + printable(base::truncateText(silence.comment, 80)) + "\n";
         }
-        return text + unreadText(state.undecoded);
+        return text + undecodedText(state.undecoded);
     }
 };
 
@@ -116,11 +111,11 @@ struct GossipLine {
         if (!e.isFirst) {
             return {};
         }
-        const std::string via = " (told by " + printableName(e.sender) + ")";
+        const std::string via = " (via " + printableName(e.sender) + ")";
         const bool final =
             e.kind != poller::GossipKind::Alive && e.incarnation == swim::kMaxIncarnation;
         const std::string incarnation = ", incarnation " + std::to_string(e.incarnation) +
-                                        (final ? ", which nobody can refute" : "") + via;
+                                        (final ? ", cannot be refuted" : "") + via;
         switch (e.kind) {
             case poller::GossipKind::Alive:
                 return "alive      " + printableName(e.node) + " at " + e.address.toString() +
@@ -130,32 +125,15 @@ struct GossipLine {
                        incarnation;
             case poller::GossipKind::Dead:
                 return (e.from == e.node ? "left       " : "died       ") + printableName(e.node) +
-                       (e.from == e.node ? "" : " says " + printableName(e.from)) + incarnation;
+                       (e.from == e.node ? "" : ", reported by " + printableName(e.from)) +
+                       incarnation;
             case poller::GossipKind::User:
                 break;
         }
         return "message    " + pluralize(e.bytes.size(), "byte") + via;
     }
-    std::string operator()(const poller::PingCompleted& e) const {
-        return "ping       " + printableName(e.node) +
-               (e.rtt ? " " + formatRtt(*e.rtt) : " no answer");
-    }
-    std::string operator()(const poller::ReverseProbeReceived& e) const {
-        std::string text =
-            "pulse      " + printableName(e.node) + " number " + std::to_string(e.seqNo);
-        if (e.restarted) {
-            text += ", started anew";
-        } else if (e.probeCount) {
-            std::array<char, 48> buffer{};
-            std::snprintf(buffer.data(), buffer.size(), ", %.2f probes a second",
-                          e.probeCount->perSecond());
-            text += buffer.data();
-        }
-        return text + ", calls itself " + printableName(e.advertisedName) + " at " +
-               e.advertisedAddress.toString();
-    }
     std::string operator()(const poller::FetchFailed& e) const {
-        return "silent     " + (e.name.empty() ? e.address.toString() : printableName(e.name)) +
+        return "failed     " + (e.name.empty() ? e.address.toString() : printableName(e.name)) +
                ": " + printable(e.reason);
     }
     std::string operator()(const poller::InputRejected& e) const {
@@ -168,6 +146,12 @@ struct GossipLine {
 };
 
 }  // namespace
+
+std::string formatRtt(base::Duration duration) {
+    std::array<char, 48> buffer{};
+    std::snprintf(buffer.data(), buffer.size(), "%.1f ms", base::toMilliseconds(duration));
+    return buffer.data();
+}
 
 std::string metadataText(base::BytesView meta, const apps::Tags& ring) {
     std::string text;
@@ -209,12 +193,12 @@ std::string indentLines(std::string_view text) {
 
 std::string viewText(const poller::MemberView& view, std::string_view app) {
     std::string text = observerName(view) + " at " + view.address.toString() + " lists " +
-                       pluralize(view.rows.size(), "member") + " (" +
+                       pluralize(view.rows.size(), "node") + " (" +
                        pluralize(view.wireBytes, "byte") + (view.encrypted ? ", encrypted" : "") +
                        (view.compressed ? ", compressed" : "") +
                        (view.tcpOnly ? ", over TCP only" : "") + ")\n";
     if (view.partial) {
-        text += "The answer is partial: " + printable(view.reason) + "\n";
+        text += "Incomplete response: " + printable(view.reason) + "\n";
     }
     const apps::UserState state = apps::decodeUserState(view.userState, app);
     const diagnosis::RingMembership rings(view, state);
@@ -233,18 +217,17 @@ std::string diagnosisText(const diagnosis::EndpointDiagnosis& finding) {
         text += indentLines(line);
     }
     if (!finding.bytes.empty()) {
-        text += "    bytes " + base::toHex(finding.bytes) + "\n";
+        text += "    Received bytes: " + base::toHex(finding.bytes) + "\n";
     }
     text += "    -> " + printable(finding.advice.english()) + "\n";
-    return finding.joinAdvice.empty()
-               ? text
-               : text + "    joining: " + finding.joinAdvice.english() + "\n";
+    return finding.joinAdvice.empty() ? text
+                                      : text + "    Join: " + finding.joinAdvice.english() + "\n";
 }
 
 std::string trafficText(const events::PollerMetrics& cost) {
-    return "cost       " + pluralize(cost.fetches, "peek") + ", " + pluralize(cost.pings, "ping") +
-           ", " + pluralize(cost.indirectProbes, "borrowed ping") + "; " +
-           pluralize(cost.gossip, "retransmission") + " used up; " +
+    return "traffic    " + pluralize(cost.fetches, "poll") + ", " + pluralize(cost.pings, "ping") +
+           ", " + pluralize(cost.indirectProbes, "indirect probe") + "; " +
+           pluralize(cost.gossip, "gossip retransmission") + " consumed; " +
            pluralize(cost.bytesSent, "byte") + " sent, " + std::to_string(cost.bytesReceived) +
            " received";
 }

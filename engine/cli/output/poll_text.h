@@ -16,11 +16,13 @@ namespace swimscope::cli {
 std::string viewText(const poller::MemberView& view, std::string_view app);
 std::string diagnosisText(const diagnosis::EndpointDiagnosis& finding);
 std::string trafficText(const events::PollerMetrics& cost);
-/// Returns a line for a gossip sampling event, or an empty string for other events.
+/// Returns a line for received gossip, a failed poll or rejected input. Empty for other events.
 std::string gossipText(const poller::PollerEvent& event);
 
 /// Formats a member's tags and ring memberships, or its raw metadata if it has neither.
 std::string metadataText(base::BytesView meta, const apps::Tags& ring = {});
+/// Formats a round-trip time, such as "0.4 ms".
+std::string formatRtt(base::Duration duration);
 /// Joins names into text such as "a, b and 3 more".
 std::string namesText(const std::vector<std::string>& names);
 /// Indents and escapes every line of `text`.

@@ -136,7 +136,8 @@ std::string RepeatFilter::formatSummary(Series& series) const {
     const std::string_view end = m_json ? "}\n" : "\n";
     series.last.resize(series.last.size() - end.size());
     return series.last +
-           (m_json ? ",\"leftOut\":" + omitted : " (" + omitted + " more like it left out)") +
+           (m_json ? ",\"suppressed\":" + omitted
+                   : " (similar lines suppressed: " + omitted + ")") +
            std::string(end);
 }
 

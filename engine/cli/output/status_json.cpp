@@ -7,7 +7,7 @@ namespace swimscope::cli {
 namespace {
 
 JsonLine line(const char* event, const WallAnchor& now) {
-    JsonLine line;
+    JsonLine line = JsonLine::record();
     line.add("event", event).add("at", isoTime(now.wall));
     return line;
 }
@@ -115,7 +115,7 @@ std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now
         return json.finish();
     }
     const std::string until = isoTime(now.at(*finding.until));
-    return json.add("until", until).finish() + line("findingOver", now)
+    return json.add("until", until).finish() + line("findingResolved", now)
                                                    .add("cause", cause)
                                                    .add("kind", cause)
                                                    .add("subject", finding.subject)
@@ -134,7 +134,7 @@ std::string changeJson(const diagnosis::Change& change, const WallAnchor& now) {
     }
     JsonLine json = line("change", now);
     json.add("kind", diagnosis::changeName(change.kind))
-        .add("happened", isoTime(now.at(change.at)))
+        .add("occurredAt", isoTime(now.at(change.at)))
         .add("severity", diagnosis::severityName(change.severity));
     addIfNotEmpty(json, "node", change.node);
     return json.add("text", change.text.english()).finish();

@@ -17,7 +17,7 @@ std::string verdictsJson(const diagnosis::ClusterStatus& status, const WallAncho
 void printVerdicts(const diagnosis::MemberStatuses& previous,
                    const diagnosis::ClusterStatus& status, const WallAnchor& now,
                    const std::function<void(const std::string&)>& print);
-/// Returns a "finding" line. A resolved finding has "until" and is followed by a "findingOver"
+/// Returns a "finding" line. A resolved finding has "until" and is followed by a "findingResolved"
 /// line.
 std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now);
 /// Returns a "change" line with the time of the change. A batch of joins yields one line per node.

@@ -13,10 +13,12 @@ namespace swimscope::cli {
 
 namespace {
 
+/// Position of the optional RTT column.
+constexpr std::ptrdiff_t kRttColumn = 4;
 /// Maximum number of disagreements listed. The rest are only counted.
 constexpr std::size_t kMaxListed = 50;
 
-/// Returns text such as "7 members: 4 alive, 2 dead, 1 disputed".
+/// Returns text such as "7 nodes: 4 alive, 2 dead, 1 disputed".
 std::string countsText(const diagnosis::VerdictCounts& counts) {
     std::string text;
     for (const auto& [count, name] :
@@ -27,13 +29,12 @@ std::string countsText(const diagnosis::VerdictCounts& counts) {
             text += (text.empty() ? ": " : ", ") + std::to_string(count) + " " + name;
         }
     }
-    return std::to_string(counts.all()) + (counts.all() == 1 ? " member" : " members") + text +
-           "\n";
+    return std::to_string(counts.all()) + (counts.all() == 1 ? " node" : " nodes") + text + "\n";
 }
 
 std::string verdictText(const diagnosis::NodeVerdict& verdict) {
     return std::string(diagnosis::verdictName(verdict.verdict)) +
-           (verdict.disputed ? ", disputed" : "") + (verdict.indirect ? ", unread" : "");
+           (verdict.disputed ? ", disputed" : "") + (verdict.indirect ? ", unverified" : "");
 }
 
 /// Returns the sort key for the table. Members that need attention come first.
@@ -56,6 +57,15 @@ int sortRank(const diagnosis::NodeVerdict& verdict) {
     return 6;
 }
 
+std::string rttText(const diagnosis::MemberStatus& member, const PingResults& pings) {
+    const auto found = pings.find(member.name());
+    if (found == pings.end() || member.verdict() == diagnosis::Verdict::Dead ||
+        member.verdict() == diagnosis::Verdict::Left) {
+        return "-";
+    }
+    return found->second ? formatRtt(*found->second) : "no ack";
+}
+
 std::vector<std::string> makeRow(const diagnosis::MemberStatus& member, const WallAnchor* now) {
     return {printableName(member.name()),
             member.address().ip.empty() ? "?" : member.address().toString(),
@@ -65,8 +75,8 @@ std::vector<std::string> makeRow(const diagnosis::MemberStatus& member, const Wa
             member.hasRecord() ? metadataText(member.identity()->meta(), member.ring()) : ""};
 }
 
-/// Returns text such as "c: suspect for a, b; alive for d", or an empty string if all responding
-/// observers agree.
+/// Returns text such as "c: suspect according to a, b; alive according to d", or an empty string if
+/// all responding observers agree.
 std::string disagreementText(const diagnosis::ViewMatrix& views, std::size_t member) {
     std::map<std::string, std::vector<std::string>> sides;
     for (std::size_t i = 0; i < views.observers().size(); ++i) {
@@ -81,7 +91,7 @@ std::string disagreementText(const diagnosis::ViewMatrix& views, std::size_t mem
     }
     std::string text;
     for (const auto& [state, names] : sides) {
-        text += (text.empty() ? "" : "; ") + state + " for " + namesText(names);
+        text += (text.empty() ? "" : "; ") + state + " according to " + namesText(names);
     }
     return printableName(views.members()[member]) + ": " + text + "\n";
 }
@@ -92,7 +102,8 @@ std::string sinceText(base::Instant since, bool isUpperBound, const WallAnchor& 
     return (isUpperBound ? "since before " : "since ") + timeOfDay(now.at(since)).substr(0, 8);
 }
 
-std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor& now) {
+std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor& now,
+                        const PingResults* pings) {
     std::vector<const diagnosis::MemberStatus*> members;
     std::string disagreements;
     std::size_t more = 0;
@@ -105,7 +116,7 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
     }
     if (more > kMaxListed) {
         disagreements +=
-            "and " + std::to_string(more - kMaxListed) + " more that are seen differently\n";
+            "and " + std::to_string(more - kMaxListed) + " more nodes with inconsistent states\n";
     }
     std::stable_sort(members.begin(), members.end(), [](const auto* a, const auto* b) {
         return sortRank(a->nodeVerdict()) < sortRank(b->nodeVerdict());
@@ -117,8 +128,14 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
     });
     std::vector<std::vector<std::string>> rows{
         {"NODE", "ADDRESS", "VERDICT", "AGREE", "SINCE", "TAGS"}};
+    if (pings != nullptr) {
+        rows.back().insert(rows.back().begin() + kRttColumn, "RTT");
+    }
     for (const diagnosis::MemberStatus* member : members) {
         rows.push_back(makeRow(*member, anyOnsetKnown ? &now : nullptr));
+        if (pings != nullptr) {
+            rows.back().insert(rows.back().begin() + kRttColumn, rttText(*member, *pings));
+        }
     }
     return countsText(status.counts) + alignColumns(rows) + (disagreements.empty() ? "" : "\n") +
            disagreements;

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <map>
+#include <optional>
 #include <span>
 #include <string>
 
@@ -9,12 +11,16 @@
 /// Functions that format the cluster status as human-readable text. All text from peers is escaped.
 namespace swimscope::cli {
 
+/// RTT of the latest UDP ping by node name, or nullopt if that ping got no ack.
+using PingResults = std::map<std::string, std::optional<base::Duration>, std::less<>>;
+
 /// Returns "since 03:12:07", or "since before 03:12:07" if the time is an upper bound.
 std::string sinceText(base::Instant since, bool isUpperBound, const WallAnchor& now);
 
 /// Formats the member counts by verdict, a table of members with the most severe first, and the
-/// states on which observers disagree.
-std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor& now);
+/// states on which observers disagree. The table has an RTT column if `pings` is given.
+std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor& now,
+                        const PingResults* pings = nullptr);
 /// Formats one line per finding, followed by its evidence and advice. Empty if there are no
 /// findings.
 std::string findingsText(std::span<const diagnosis::Finding> findings, const WallAnchor& now);

@@ -36,14 +36,15 @@ std::vector<std::string> scoreCells(const std::string& name, const sim::Diagnosi
 }
 
 std::string causeTable(const sim::DiagnosisStudy& study) {
-    Rows rows{{"cause", "incidents", "first", "named", "noisy", "harmful", "silent", "verdicts",
-               "touched", "first instead"}};
+    Rows rows{{"cause", "incidents", "ranked first", "identified", "noisy", "harmful", "missed",
+               "verdicts", "affected", "confused with"}};
     for (const auto& cause : study.byCause) {
         rows.push_back(scoreCells(std::string(causeName(cause.cause)), cause.score));
         rows.back().push_back(cause.rankedFirstInstead);
     }
     rows.push_back(scoreCells("all", study.all));
-    rows.push_back({"goal", "", ">= 95 %", ">= 99 %", "<= 5 %", "0", "0", ">= 99.5 %", ">= 95 %"});
+    rows.push_back(
+        {"target", "", ">= 95 %", ">= 99 %", "<= 5 %", "0", "0", ">= 99.5 %", ">= 95 %"});
     return alignColumns(rows);
 }
 
@@ -53,7 +54,7 @@ std::string formatReproCommands(const sim::DiagnosisStudy& study) {
         text += cause.failure ? "  " + cause.failure->reproCommand() + "\n" : "";
     }
     text += study.quietFailure ? "  " + study.quietFailure->reproCommand() + "\n" : "";
-    return text.empty() ? text : "\nWhat went wrong, one of each:\n" + text;
+    return text.empty() ? text : "\nTo reproduce a failure (one per cause):\n" + text;
 }
 
 std::string joinCauseNames(const std::vector<diagnosis::CauseCode>& causes) {
@@ -66,13 +67,13 @@ std::string joinCauseNames(const std::vector<diagnosis::CauseCode>& causes) {
 
 void addScore(JsonLine& line, const sim::DiagnosisScore& score) {
     line.add("incidents", std::uint64_t{score.incidents})
-        .add("namedFirst", score.fraction(score.rankedFirst))
-        .add("named", score.fraction(score.identified))
+        .add("rankedFirst", score.fraction(score.rankedFirst))
+        .add("identified", score.fraction(score.identified))
         .add("noisy", score.fraction(score.noisy))
         .add("harmfulAdvice", std::uint64_t{score.harmfulAdvice})
-        .add("silentlyHealthy", std::uint64_t{score.silentlyHealthy})
+        .add("missed", std::uint64_t{score.silentlyHealthy})
         .add("verdictAccuracy", score.verdictAccuracy())
-        .add("touchedAccuracy", score.affectedAccuracy());
+        .add("affectedAccuracy", score.affectedAccuracy());
 }
 
 /// Returns the JSON object without its trailing newline.
@@ -85,39 +86,39 @@ std::string finishWithoutNewline(JsonLine& line) {
 }  // namespace
 
 std::string diagnosisText(const sim::DiagnosisStudy& study) {
-    std::string text = "contact: " + std::string(events::accessModeName(study.options.mode)) +
-                       ", seeds from " + std::to_string(study.options.seed) + " on\n\n";
+    std::string text = "mode: " + std::string(events::accessModeName(study.options.mode)) +
+                       ", first seed: " + std::to_string(study.options.seed) + "\n\n";
     if (!study.byCause.empty()) {
         text += causeTable(study);
     }
     if (study.memberHours > 0) {
-        text += "\nquiet clusters: " + formatNumber(study.falsePerThousandHours()) +
-                " untrue findings in 1,000 member-hours (goal: <= 1), of " +
-                formatNumber(study.memberHours) + " looked at\n";
+        text += "\nhealthy clusters: " + formatNumber(study.falsePerThousandHours()) +
+                " false findings per 1,000 node-hours (target: <= 1), measured over " +
+                formatNumber(study.memberHours) + " node-hours\n";
     }
     if (!study.notMeasured.empty()) {
-        text += "\nnot measured at this contact level: " + joinCauseNames(study.notMeasured) + "\n";
+        text += "\nnot measured in this mode: " + joinCauseNames(study.notMeasured) + "\n";
     }
     return text + formatReproCommands(study);
 }
 
 std::string diagnosisJson(const sim::DiagnosisStudy& study) {
-    JsonLine line;
-    line.add("study", "diagnosis").add("contact", events::accessModeName(study.options.mode));
+    JsonLine line = JsonLine::record();
+    line.add("study", "diagnosis").add("mode", events::accessModeName(study.options.mode));
     line.add("seed", std::uint64_t{study.options.seed});
     addScore(line, study.all);
     line.add("falsePerThousandHours", study.falsePerThousandHours());
-    line.add("memberHours", study.memberHours);
+    line.add("nodeHours", study.memberHours);
     std::vector<std::string> missing;
     for (const diagnosis::CauseCode cause : study.notMeasured) {
         missing.emplace_back(causeName(cause));
     }
     line.add("notMeasured", missing);
-    std::vector<std::string> mustNotBe;
+    std::vector<std::string> criticalFailures;
     for (const sim::Incident& incident : study.criticalFailures) {
-        mustNotBe.push_back(incident.reproCommand());
+        criticalFailures.push_back(incident.reproCommand());
     }
-    line.add("mustNotBe", mustNotBe);
+    line.add("criticalFailures", criticalFailures);
     std::string text = finishWithoutNewline(line);
     text.pop_back();
     text += ",\"byCause\":{";
@@ -132,7 +133,7 @@ std::string diagnosisJson(const sim::DiagnosisStudy& study) {
 
 std::string likelihoodTable(const std::vector<sim::SymptomCounts>& counts) {
     std::string text =
-        "// Generated by: swimscope-node study diagnosis --learn\n"
+        "// Generated by: swimscope-node study diagnosis --train\n"
         "// Per cause: occurrences of each SymptomKind in kTrainingRuns incidents.\n"
         "// clang-format off\n";
     for (const sim::SymptomCounts& cause : counts) {
@@ -148,25 +149,27 @@ std::string likelihoodTable(const std::vector<sim::SymptomCounts>& counts) {
 std::string incidentText(const sim::IncidentResult& result,
                          const std::vector<std::string>& transcript) {
     std::string text = result.incident.name() + ", " + std::to_string(result.members) +
-                       " members, seed " + std::to_string(result.incident.seed) + "\n\n";
+                       " nodes, seed " + std::to_string(result.incident.seed) + "\n\n";
     for (const std::string& line : transcript) {
         text += line + "\n";
     }
     text += "\n";
     if (result.unobservable) {
-        text += "No byte told of it: this incident is not counted.\n";
+        text += "The incident left no observable evidence and is not scored.\n";
     } else if (result.incident.cause) {
-        text += result.rankedFirst ? "The cause was the first finding.\n"
-                : result.identified
-                    ? "The cause was named, but not first: " + result.rankedFirstInstead + ".\n"
-                    : "The cause was not named; first was " + result.rankedFirstInstead + ".\n";
+        text +=
+            result.rankedFirst ? "The cause was identified and ranked first.\n"
+            : result.identified
+                ? "The cause was identified but not ranked first. Top finding: " +
+                      result.rankedFirstInstead + ".\n"
+                : "The cause was not identified. Top finding: " + result.rankedFirstInstead + ".\n";
     }
     sim::DiagnosisScore score;
     score.add(result);
-    return text + "Untrue findings: " + std::to_string(result.falseFindings) +
+    return text + "False findings: " + std::to_string(result.falseFindings) +
            ", harmful advice: " + std::to_string(result.harmful) +
-           ", right verdicts: " + formatPercent(score.verdictAccuracy()) + ", of those touched " +
-           formatPercent(score.affectedAccuracy()) + "\n";
+           ", verdict accuracy: " + formatPercent(score.verdictAccuracy()) +
+           ", for affected nodes: " + formatPercent(score.affectedAccuracy()) + "\n";
 }
 
 }  // namespace swimscope::cli

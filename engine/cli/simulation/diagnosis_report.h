@@ -12,7 +12,7 @@ namespace swimscope::cli {
 std::string diagnosisText(const sim::DiagnosisStudy& study);
 /// Formats a diagnosis study as one JSON line. Ratios range from 0 to 1.
 std::string diagnosisJson(const sim::DiagnosisStudy& study);
-/// Generates the content of engine/diagnosis/learnt_likelihood.inc.
+/// Generates the content of engine/diagnosis/learned_likelihood.inc.
 std::string likelihoodTable(const std::vector<sim::SymptomCounts>& counts);
 /// Formats the transcript of one incident, followed by its diagnosis score.
 std::string incidentText(const sim::IncidentResult& result,

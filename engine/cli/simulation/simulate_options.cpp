@@ -16,26 +16,30 @@ ParsedSimulateOptions parseSimulateOptions(std::vector<std::string> arguments) {
     CLI::App app(kSimulate.description, kSimulate.program());
     SimulateOptions options;
     std::string duration;
-    app.add_option("--nodes", options.nodes, "How many nodes (50, or as the script says)")
+    app.add_option("--nodes", options.nodes,
+                   "Set the number of nodes (default: the script's value, or 50)")
         ->type_name("N");
-    app.add_option("--seed", options.seed, "Decides all that chance decides (1)")->type_name("N");
-    app.add_option("--script", options.script, "A .demo file: what happens when, and claims")
+    app.add_option("--seed", options.seed,
+                   "Set the random seed (default: the script's value, or 1)")
+        ->type_name("N");
+    app.add_option("--script", options.script, "Run a .demo script and check its assertions")
         ->type_name("FILE");
-    app.add_option("--run", options.run, "A saved run of the lab: does it come out the same?")
+    app.add_option("--replay", options.run, "Replay a saved lab run and verify its trace hash")
         ->type_name("FILE");
     app.add_option("--for", duration,
-                   "Virtual time, such as 90s, 500ms, 5m (as the script says; a cold start runs "
-                   "until all agree; else 60s)")
+                   "Run for this much virtual time, such as 500ms, 90s or 5m (default: the "
+                   "script's duration, 60s with --converged, otherwise until convergence)")
         ->type_name("TIME");
-    app.add_flag("--converged", options.converged, "All nodes know all from the start");
-    app.add_flag("--json", options.json, "Ends with one JSON object on standard output");
-    app.add_flag("--adversary", options.adversary,
-                 "Faults drawn from the seed, then healing and a demand for agreement");
-    app.add_option("--runs", options.runs, "With --adversary: so many seeds in a row (1)")
+    app.add_flag("--converged", options.converged, "Start with complete member lists on all nodes");
+    app.add_flag("--json", options.json, "Print the result as one JSON object");
+    app.add_flag("--chaos", options.chaos,
+                 "Inject random faults, heal them and check that the cluster converges");
+    app.add_option("--runs", options.runs,
+                   "Run --chaos with this many consecutive seeds (default: 1)")
         ->type_name("N");
     app.footer(
-        "Exit status 1: an invariant or a claim of the script failed, or a saved run came out "
-        "differently.");
+        "The exit status is 1 if an invariant or a script assertion fails, or if a replay differs "
+        "from the saved run.");
     ParsedSimulateOptions parsed;
     try {
         std::reverse(arguments.begin(), arguments.end());
@@ -47,34 +51,32 @@ ParsedSimulateOptions parseSimulateOptions(std::vector<std::string> arguments) {
         return usageError<ParsedSimulateOptions>(error.what());
     }
     if (options.nodes && (*options.nodes < 1 || *options.nodes > sim::kMaxHosts)) {
-        return usageError<ParsedSimulateOptions>("--nodes must be 1 to " +
+        return usageError<ParsedSimulateOptions>("Invalid --nodes: expected a number from 1 to " +
                                                  std::to_string(sim::kMaxHosts));
     }
     if (!duration.empty()) {
         const auto read = sim::readDuration(duration);
         if (!read || *read <= base::Duration{}) {
             return usageError<ParsedSimulateOptions>(
-                "--for wants a time such as 90s, 500ms or 5m, \"" + duration + "\" is not");
+                "Invalid --for \"" + duration + "\": expected a duration such as 500ms, 90s or 5m");
         }
         options.duration = *read;
     }
-    if (options.adversary &&
+    if (options.chaos &&
         (!options.script.empty() || options.nodes || options.duration || options.converged)) {
         return usageError<ParsedSimulateOptions>(
-            "--adversary takes --seed, --runs and --json only");
+            "--chaos can be combined only with --seed, --runs and --json");
     }
     if (!options.run.empty() && (!options.script.empty() || options.nodes || options.seed ||
-                                 options.duration || options.converged || options.adversary)) {
-        return usageError<ParsedSimulateOptions>(
-            "a saved run says itself what happens: --run takes --json only");
+                                 options.duration || options.converged || options.chaos)) {
+        return usageError<ParsedSimulateOptions>("--replay can be combined only with --json");
     }
     if (!options.script.empty() && options.converged) {
         return usageError<ParsedSimulateOptions>(
-            "a script says itself how its cluster starts: --converged is too much");
+            "--converged cannot be combined with --script; use \"start converged\" in the script");
     }
-    if (options.runs < 1 || (options.runs > 1 && !options.adversary)) {
-        return usageError<ParsedSimulateOptions>(
-            "--runs is a number from 1 on, and goes with --adversary");
+    if (options.runs < 1 || (options.runs > 1 && !options.chaos)) {
+        return usageError<ParsedSimulateOptions>("--runs must be at least 1 and requires --chaos");
     }
     parsed.options = std::move(options);
     return parsed;

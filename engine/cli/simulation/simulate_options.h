@@ -22,7 +22,7 @@ struct SimulateOptions {
     bool json = false;
     /// If true, the simulation injects random faults and then heals them, instead of running a
     /// script. It repeats this for `runs` consecutive seeds.
-    bool adversary = false;
+    bool chaos = false;
     std::size_t runs = 1;
 };
 

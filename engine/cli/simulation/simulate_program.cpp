@@ -54,7 +54,7 @@ void runWithProgress(sim::Cluster& cluster, base::Duration duration, int errors)
         cluster.runUntil(start + duration / kSlices * slice);
         const auto fraction = static_cast<double>(slice) / kSlices;
         char text[64];
-        std::snprintf(text, sizeof text, "%.1f of %.1f virtual seconds, %zu of %zu nodes agree",
+        std::snprintf(text, sizeof text, "%.1f of %.1f virtual seconds, %zu of %zu nodes converged",
                       base::toSeconds(cluster.now() - start), base::toSeconds(duration),
                       cluster.agreement().agreeingCount(), cluster.agreement().participantCount());
         bar.show(fraction, text);
@@ -73,7 +73,7 @@ void runUntilConverged(sim::Cluster& cluster, int errors) {
     while (cluster.now() < start + kMaxColdStart &&
            !cluster.runUntil(agreed, std::chrono::seconds(1))) {
         char text[64];
-        std::snprintf(text, sizeof text, "%.0f virtual seconds, %zu of %zu nodes agree",
+        std::snprintf(text, sizeof text, "%.0f virtual seconds, %zu of %zu nodes converged",
                       base::toSeconds(cluster.now() - start), cluster.agreement().agreeingCount(),
                       cluster.size());
         bar.show(static_cast<double>(cluster.agreement().agreeingCount()) /
@@ -150,11 +150,11 @@ int replay(const SimulateOptions& options, int output, int errors) {
     result.problems = base::english(execution.problems());
     const bool same = result.hash == saved->hash && execution.position() == saved->end;
     if (!same) {
-        result.problems.push_back("the run was saved with the hash " + hashText(saved->hash) +
-                                  ", which it does not have any more");
+        result.problems.push_back("the replay differs from the saved run (saved trace hash: " +
+                                  hashText(saved->hash) + ")");
     }
     std::string text = options.json ? resultJson(result) : resultText(result);
-    text += same && !options.json ? "the saved run came out the same\n" : "";
+    text += same && !options.json ? "The replay matches the saved run.\n" : "";
     return exitCodeAfter(writeText(output, text), errors, result.problems.empty() ? 0 : 1);
 }
 
@@ -166,10 +166,10 @@ std::string failureText(const sim::ChaosResult& result) {
     for (const std::string& line : result.scriptLines) {
         text += "    " + line + "\n";
     }
-    return text + "again: " + result.reproCommand() + "\n";
+    return text + "to reproduce: " + result.reproCommand() + "\n";
 }
 
-int runAdversaries(const SimulateOptions& options, int output, int errors) {
+int runChaos(const SimulateOptions& options, int output, int errors) {
     const std::uint64_t first = options.seed.value_or(1);
     ProgressBar bar(errors);
     SimulationResult total;
@@ -206,8 +206,7 @@ int runSimulation(const SimulateOptions& options, int output, int errors) {
     if (!options.run.empty()) {
         return replay(options, output, errors);
     }
-    return options.adversary ? runAdversaries(options, output, errors)
-                             : runScript(options, output, errors);
+    return options.chaos ? runChaos(options, output, errors) : runScript(options, output, errors);
 }
 
 }  // namespace swimscope::cli

@@ -55,10 +55,10 @@ std::string resultText(const SimulationResult& result) {
     std::string text = formatRow("nodes", std::to_string(result.nodes));
     text += formatRow("seed", std::to_string(result.seed));
     text += formatRow("virtual time", formatNumber(result.virtualSeconds, "%.3f s"));
-    text += formatRow("processor time", formatNumber(result.cpuSeconds, "%.2f s") + " for " +
-                                            std::to_string(result.steps) + " steps");
-    text += formatRow("memory",
-                      formatNumber(static_cast<double>(result.peakBytes) / 1e6, "%.1f MB at most"));
+    text += formatRow("CPU time", formatNumber(result.cpuSeconds, "%.2f s") + " for " +
+                                      std::to_string(result.steps) + " steps");
+    text += formatRow("peak memory",
+                      formatNumber(static_cast<double>(result.peakBytes) / 1e6, "%.1f MB"));
     text += formatRow(
         "converged",
         result.convergedAt
@@ -67,14 +67,15 @@ std::string resultText(const SimulationResult& result) {
             : "no");
     if (result.detectionMedian && result.detection99) {
         text +=
-            formatRow("detection",
+            formatRow("detection time",
                       formatNumber(base::toSeconds(*result.detectionMedian), "%.3f s median, ") +
-                          formatNumber(base::toSeconds(*result.detection99), "%.3f s for 99 %%"));
+                          formatNumber(base::toSeconds(*result.detection99), "%.3f s p99"));
     }
-    text += formatRow("false deaths", std::to_string(result.falseDeaths) + ", of untouched nodes " +
-                                          std::to_string(result.falseDeathsOfHealthy));
-    text += formatRow("messages", formatNumber(result.messagesPerNode, "%.1f a node"));
-    text += formatRow("bytes", formatNumber(result.bytesPerNode, "%.0f a node"));
+    text += formatRow("false positives",
+                      std::to_string(result.falseDeaths) +
+                          ", on unaffected nodes: " + std::to_string(result.falseDeathsOfHealthy));
+    text += formatRow("messages", formatNumber(result.messagesPerNode, "%.1f per node"));
+    text += formatRow("bytes", formatNumber(result.bytesPerNode, "%.0f per node"));
     for (const std::string& problem : result.problems) {
         text += formatRow("FAILED", problem);
     }
@@ -87,7 +88,8 @@ std::string resultJson(const SimulationResult& result) {
     for (const std::string& problem : result.problems) {
         problems += (problems.empty() ? "" : ",") + jsonString(problem);
     }
-    std::string json = "{\"hash\":\"" + hashText(result.hash) + "\"";
+    std::string json =
+        std::string(kJsonRecordPrefix) + ",\"hash\":\"" + hashText(result.hash) + "\"";
     const auto add = [&json](const char* key, const std::string& value) {
         json += std::string(",\"") + key + "\":" + value;
     };
@@ -100,7 +102,7 @@ std::string resultJson(const SimulationResult& result) {
     add("convergedMs",
         jsonMs(result.convergedAt ? std::optional(result.convergedAt->time_since_epoch())
                                   : std::nullopt));
-    add("falseDeaths", std::to_string(result.falseDeaths));
+    add("falsePositives", std::to_string(result.falseDeaths));
     add("detectionMs", "{\"median\":" + jsonMs(result.detectionMedian) +
                            ",\"p99\":" + jsonMs(result.detection99) + "}");
     add("messagesPerNode", formatNumber(result.messagesPerNode, "%.3f"));

@@ -16,7 +16,7 @@ namespace {
 
 const std::map<std::string, StudyCommand::Kind> kKinds = {
     {"swim", StudyCommand::Kind::Swim},
-    {"spread", StudyCommand::Kind::Spread},
+    {"dissemination", StudyCommand::Kind::Spread},
     {"lifeguard", StudyCommand::Kind::Lifeguard},
     {"diagnosis", StudyCommand::Kind::Diagnosis}};
 
@@ -35,18 +35,24 @@ struct RawDiagnosisOptions {
 };
 
 void declareDiagnosis(CLI::App& app, RawDiagnosisOptions& raw) {
-    app.add_option("--incidents", raw.incidents, "diagnosis: so many, of every cause in turn")
+    app.add_option("--incidents", raw.incidents,
+                   "Run this many incidents, cycling through the causes (diagnosis only)")
         ->type_name("N");
-    app.add_option("--each", raw.each, "diagnosis: so many of every cause instead")->type_name("N");
+    app.add_option("--per-cause", raw.each,
+                   "Run this many incidents per cause instead of --incidents (diagnosis only)")
+        ->type_name("N");
     app.add_option("--cause", raw.cause,
-                   "diagnosis: only this one, such as dead or split, or quiet for none")
+                   "Simulate only this cause, such as dead or partition; use healthy for no fault "
+                   "(diagnosis only)")
         ->type_name("CAUSE");
-    app.add_option("--contact", raw.mode, "diagnosis: what we may send (peek)")
-        ->type_name("peek|tap|join");
+    app.add_option("--mode", raw.mode,
+                   "Select the mode for the diagnosis study (default: observe-tcp)")
+        ->type_name("observe-tcp|observe|join");
     app.add_flag("--explain", raw.explain,
-                 "diagnosis: what happened and what was said, line by line");
-    app.add_flag("--learn", raw.learn,
-                 "diagnosis: writes the table that says how likely a cause brings a symptom");
+                 "Print a timeline of the faults and findings of each incident (diagnosis only)");
+    app.add_flag(
+        "--train", raw.learn,
+        "Print the table of symptom counts per cause that the analyzer uses (diagnosis only)");
 }
 
 base::Status readDiagnosis(const RawDiagnosisOptions& raw, StudyCommand& command) {
@@ -59,17 +65,17 @@ base::Status readDiagnosis(const RawDiagnosisOptions& raw, StudyCommand& command
                                                 : options.incidents;
     command.explain = raw.explain;
     command.learn = raw.learn;
-    options.quietOnly = raw.cause == "quiet";
+    options.quietOnly = raw.cause == "healthy";
     if (!raw.cause.empty() && !options.quietOnly) {
         options.cause = diagnosis::parseCauseCode(raw.cause);
         if (!options.cause) {
-            return base::Error{base::phrase("there is no cause \"{0}\"", raw.cause)};
+            return base::Error{base::phrase("Unknown cause \"{0}\"", raw.cause)};
         }
     }
-    const auto mode = events::parseAccessMode(raw.mode.empty() ? "peek" : raw.mode);
+    const auto mode = events::parseAccessMode(raw.mode.empty() ? "observe-tcp" : raw.mode);
     if (!mode) {
         return base::Error{
-            base::phrase("there is no contact level \"{0}\"; there are peek, tap, join", raw.mode)};
+            base::phrase("Invalid mode \"{0}\": expected observe-tcp, observe or join", raw.mode)};
     }
     options.mode = *mode;
     return {};
@@ -83,15 +89,17 @@ ParsedStudyCommand parseStudyCommand(std::vector<std::string> arguments) {
     std::string kind;
     bool json = false;
     bool csv = false;
-    app.add_option("study", kind, "Which experiment")
-        ->type_name("swim|spread|lifeguard|diagnosis")
+    app.add_option("study", kind, "Select the study to run")
+        ->type_name("swim|dissemination|lifeguard|diagnosis")
         ->required();
-    app.add_option("--seed", command.options.seed, "Decides all that chance decides (1)")
+    app.add_option("--seed", command.options.seed, "Set the random seed (default: 1)")
         ->type_name("N");
-    app.add_flag("--quick", command.options.quick, "Small clusters: the shape, in seconds");
-    app.add_flag("--json", json, "Ends with one JSON object on standard output");
-    app.add_flag("--csv", csv, "Tables as comma-separated values");
-    app.add_option("--svg", command.svgFile, "Draw the charts into this file")->type_name("FILE");
+    app.add_flag("--quick", command.options.quick,
+                 "Run a reduced version that finishes in seconds");
+    app.add_flag("--json", json, "Print the result as one JSON object");
+    app.add_flag("--csv", csv, "Print the tables as CSV");
+    app.add_option("--svg", command.svgFile, "Write the charts to this SVG file")
+        ->type_name("FILE");
     RawDiagnosisOptions raw;
     declareDiagnosis(app, raw);
     ParsedStudyCommand parsed;
@@ -106,19 +114,19 @@ ParsedStudyCommand parseStudyCommand(std::vector<std::string> arguments) {
     }
     const auto found = kKinds.find(kind);
     if (found == kKinds.end()) {
-        return usageError<ParsedStudyCommand>("there is no study \"" + kind +
-                                              "\"; there are swim, spread, lifeguard, diagnosis");
+        return usageError<ParsedStudyCommand>(
+            "Invalid study \"" + kind + "\": expected swim, dissemination, lifeguard or diagnosis");
     }
     if (json && csv) {
-        return usageError<ParsedStudyCommand>("--json and --csv exclude each other");
+        return usageError<ParsedStudyCommand>("--json cannot be combined with --csv");
     }
     command.kind = found->second;
     const bool diagnosis = command.kind == StudyCommand::Kind::Diagnosis;
     if (diagnosis ? csv || !command.svgFile.empty() : raw.isAnySet()) {
         return usageError<ParsedStudyCommand>(
-            diagnosis ? "the study \"diagnosis\" has no --csv and no --svg"
-                      : "--incidents, --each, --cause, --contact, "
-                        "--explain and --learn belong to \"diagnosis\"");
+            diagnosis ? "the diagnosis study does not support --csv or --svg"
+                      : "--incidents, --per-cause, --cause, --mode, --explain and --train apply "
+                        "only to the diagnosis study");
     }
     if (const auto status = readDiagnosis(raw, command); !status) {
         return usageError<ParsedStudyCommand>(status.error());

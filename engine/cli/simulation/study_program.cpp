@@ -32,7 +32,7 @@ const char* typicalDuration(StudyCommand::Kind kind) {
         case StudyCommand::Kind::Swim:
             return "about a minute";
         case StudyCommand::Kind::Spread:
-            return "about half a minute";
+            return "about 30 seconds";
         case StudyCommand::Kind::Lifeguard:
         case StudyCommand::Kind::Diagnosis:
             break;
@@ -109,13 +109,13 @@ int runStudy(const StudyCommand& command, int output, int errors) {
         // Open the file first, so that an invalid path fails before the long study runs.
         svg.open(command.svgFile, std::ios::binary);
         if (!svg) {
-            writeText(errors, "swimscope-node: " + command.svgFile + " cannot be written\n");
+            writeText(errors, "swimscope-node: cannot write " + command.svgFile + "\n");
             return 2;
         }
     }
     if (!command.options.quick) {
-        writeText(errors, std::string("This takes ") + typicalDuration(command.kind) +
-                              "; --quick gives a small version in seconds.\n");
+        writeText(errors, std::string("This study takes ") + typicalDuration(command.kind) +
+                              ". Use --quick for a reduced version that finishes in seconds.\n");
     }
     ProgressBar bar(errors);
     const sim::StudyResult result = runExperiment(
@@ -127,7 +127,7 @@ int runStudy(const StudyCommand& command, int output, int errors) {
         svg << studySvg(result);
         svg.close();
         if (!svg) {
-            writeText(errors, "swimscope-node: " + command.svgFile + " cannot be written\n");
+            writeText(errors, "swimscope-node: cannot write " + command.svgFile + "\n");
             return 1;
         }
     }

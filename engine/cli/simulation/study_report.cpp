@@ -109,7 +109,7 @@ std::string studyText(const sim::StudyResult& result) {
 }
 
 std::string studyJson(const sim::StudyResult& result) {
-    std::string text = "{\"study\":" + jsonString(result.name);
+    std::string text = std::string(kJsonRecordPrefix) + ",\"study\":" + jsonString(result.name);
     for (const auto& [name, value] : result.metrics) {
         text += "," + jsonString(name) + ":" + jsonNumber(value);
     }

@@ -28,7 +28,7 @@ int exitCodeAfter(int error, int errors, int code) {
     if (error == 0) {
         return code;
     }
-    writeText(errors, "swimscope-node: the output cannot be written: " +
+    writeText(errors, "swimscope-node: Cannot write output: " +
                           std::generic_category().message(error) + "\n");
     return 1;
 }

@@ -21,8 +21,8 @@ std::optional<base::Phrase> serverOnlyReason(const std::vector<poller::ViewRow>&
         return std::nullopt;
     }
     return product == "Nomad"
-               ? base::phrase("These are Nomad's servers, and they admit only servers.")
-               : base::phrase("This is Consul's WAN pool: it admits only servers.");
+               ? base::phrase("This is a Nomad server cluster, which only Nomad servers can join.")
+               : base::phrase("This is a Consul WAN pool, which only Consul servers can join.");
 }
 
 }  // namespace swimscope::diagnosis

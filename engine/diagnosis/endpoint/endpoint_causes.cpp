@@ -45,50 +45,47 @@ const CheckResponse& findResponse(const EndpointCheckResult& check,
 Phrase gossipPortAdvice(const EndpointCheckResult& check) {
     const auto port = apps::findProductPort(check.address.port);
     return port && port->use != apps::PortUse::Gossip
-               ? phrase("Use the gossip port, which {0} has on {1} unless told otherwise.",
-                        port->product, port->gossip)
+               ? phrase("Use the {0} gossip port (default: {1}).", port->product, port->gossip)
                : phrase(
-                     "Use the gossip port: Serf 7946, Consul 8301 and 8302, Nomad 4648, "
-                     "Alertmanager 9094.");
+                     "Use the gossip port (defaults: Serf 7946, Consul 8301 and 8302, Nomad 4648, "
+                     "Alertmanager 9094).");
 }
 
 EndpointMessage describeNameUnknown(const EndpointCheckResult& check) {
-    return {phrase("No address was found under the name {0}.", quoteUntrusted(check.target)),
-            phrase("Check the spelling and this computer's name server, or use an IP address.")};
+    return {phrase("Cannot resolve host name {0}.", quoteUntrusted(check.target)),
+            phrase("Check the spelling and the DNS settings of this host, or use an IP address.")};
 }
 
 EndpointMessage describeLocalFirewall(const EndpointCheckResult& check) {
     const bool table = firstResponse(check).reply == CheckReply::MemberList;
     return {
-        table
-            ? phrase("This computer's own firewall forbids datagrams to {0}.", formatAddress(check))
-            : phrase("This computer's own firewall forbids the way to {0}.", formatAddress(check)),
-        phrase("Allow TCP and UDP to that port in the rules for what this computer sends "
-               "(nft list ruleset, iptables -L OUTPUT)."),
+        table ? phrase("The firewall on this host blocks UDP packets to {0}.", formatAddress(check))
+              : phrase("The firewall on this host blocks traffic to {0}.", formatAddress(check)),
+        phrase("Allow outbound TCP and UDP to this port. To list the current rules, run 'nft list "
+               "ruleset' or 'iptables -L OUTPUT'."),
         &firstResponse(check)};
 }
 
 EndpointMessage describeTcpBlocked(const EndpointCheckResult& check) {
     const CheckResponse& first = firstResponse(check);
     if (first.reply == CheckReply::Closed) {
-        return {phrase("A member answers pings at {0}, and its TCP connections are closed "
-                       "without a byte.",
+        return {phrase("The node at {0} responds to UDP pings, but TCP connections are closed "
+                       "without a response.",
                        formatAddress(check)),
-                phrase("Look for a proxy or firewall that takes TCP on this port for itself."),
-                &first};
+                phrase("Check for a proxy or firewall that intercepts TCP on this port."), &first};
     }
     return {first.failure == io::Failure::Refused
-                ? phrase("A member answers pings at {0}, and TCP is refused there.",
+                ? phrase("The node at {0} responds to UDP pings, but TCP connections are refused.",
                          formatAddress(check))
-                : phrase("A member answers pings at {0}, and TCP does not get there.",
+                : phrase("The node at {0} responds to UDP pings but is unreachable over TCP.",
                          formatAddress(check)),
-            phrase("Open TCP on the same port: memberlist needs both TCP and UDP."), &first};
+            phrase("Allow TCP on the same port. memberlist requires both TCP and UDP."), &first};
 }
 
 EndpointMessage describeRefused(const EndpointCheckResult& check) {
-    return {phrase("Nothing listens at {0}.", formatAddress(check)),
-            phrase("Check that the agent runs and which port it uses: Serf 7946, Consul 8301 "
-                   "and 8302, Nomad 4648, Alertmanager 9094."),
+    return {phrase("Connection refused at {0}.", formatAddress(check)),
+            phrase("Check that the node is running and listening on this port (defaults: Serf "
+                   "7946, Consul 8301 and 8302, Nomad 4648, Alertmanager 9094)."),
             &firstResponse(check)};
 }
 
@@ -96,30 +93,30 @@ EndpointMessage describeNoRoute(const EndpointCheckResult& check) {
     const CheckResponse& first = firstResponse(check);
     if (first.failure == io::Failure::NoNetwork ||
         first.failure == io::Failure::AddressUnavailable) {
-        return {phrase("This computer has no way to {0}: {1}.", formatAddress(check), first.detail),
-                phrase("Check this computer's own network, its VPN and its routes."), &first};
+        return {phrase("No route from this host to {0}: {1}.", formatAddress(check), first.detail),
+                phrase("Check the network connection, VPN and routes of this host."), &first};
     }
-    return {phrase("No connection to {0} comes about: {1}.", formatAddress(check), first.detail),
-            phrase("Check the address, the route and firewalls in between; a refused port would "
-                   "have answered at once."),
+    return {phrase("Cannot connect to {0}: {1}.", formatAddress(check), first.detail),
+            phrase("Check the address, routing and firewalls. A closed port would have refused the "
+                   "connection immediately."),
             &first};
 }
 
 EndpointMessage describeFdExhaustion(const EndpointCheckResult& check) {
-    return {phrase("The member at {0} lives and answers pings, and serves no stream: it may "
-                   "have no file handles left.",
+    return {phrase("The node at {0} responds to UDP pings but does not serve TCP connections. It "
+                   "may be out of file descriptors.",
                    formatAddress(check)),
-            phrase("Look at its open files and their limit (ls /proc/PID/fd, ulimit -n), and "
-                   "for whoever holds its connections."),
+            phrase("Check the node's open files and their limit (ls /proc/PID/fd, ulimit -n), and "
+                   "identify the clients that keep connections open."),
             &firstResponse(check)};
 }
 
 EndpointMessage describeGossipStalled(const EndpointCheckResult& check) {
-    return {phrase("The process at {0} runs and answers a ping on a stream, and its gossip "
-                   "stands still: it never gives its table.",
+    return {phrase("Gossip is stalled on the node at {0}. The node responds to TCP pings, but "
+                   "push/pull times out.",
                    formatAddress(check)),
-            phrase("Look at what its event handlers or its application wait for, and restart it "
-                   "if they do not end."),
+            phrase("Check whether an event handler or the application is blocked. Restart the node "
+                   "if it stays blocked."),
             &findResponse(check, {CheckReply::Ack})};
 }
 
@@ -127,9 +124,9 @@ EndpointMessage describeOtherPort(const EndpointCheckResult& check) {
     const auto port = apps::findProductPort(check.address.port);
     const std::string product(port ? port->product : "");
     return {port && port->use == apps::PortUse::Commands
-                ? phrase("{0} looks like the RPC port of {1}, which does not gossip there.",
+                ? phrase("{0} appears to be the {1} RPC port, not the gossip port.",
                          formatAddress(check), product)
-                : phrase("{0} looks like another port of {1}, which does not gossip there.",
+                : phrase("{0} appears to be a {1} port other than the gossip port.",
                          formatAddress(check), product),
             gossipPortAdvice(check), &firstResponse(check)};
 }
@@ -137,75 +134,77 @@ EndpointMessage describeOtherPort(const EndpointCheckResult& check) {
 EndpointMessage describeHttp(const EndpointCheckResult& check) {
     const CheckResponse& response = findResponse(check, {CheckReply::Http, CheckReply::Http2});
     return {response.reply == CheckReply::Http2
-                ? phrase("An HTTP/2 server listens at {0}.", formatAddress(check))
-                : phrase("An HTTP server listens at {0}.", formatAddress(check)),
+                ? phrase("An HTTP/2 server is listening at {0}.", formatAddress(check))
+                : phrase("An HTTP server is listening at {0}.", formatAddress(check)),
             gossipPortAdvice(check), &response};
 }
 
 EndpointMessage describeTls(const EndpointCheckResult& check) {
-    return {phrase("A TLS server listens at {0}.", formatAddress(check)),
-            phrase("Use the gossip port; an Alertmanager or Loki cluster whose gossip is wrapped "
-                   "in TLS can not be read from outside."),
+    return {phrase("A TLS server is listening at {0}.", formatAddress(check)),
+            phrase("Use the gossip port. Swimscope cannot observe Alertmanager or Loki clusters "
+                   "that use TLS for gossip."),
             &findResponse(check, {CheckReply::Tls})};
 }
 
 EndpointMessage describeOtherTransport(const EndpointCheckResult& check) {
-    return {phrase("The cluster at {0} speaks memberlist over dskit's TCP transport (Loki, "
-                   "Mimir, Tempo, Cortex).",
+    return {phrase("The cluster at {0} uses the dskit TCP transport (Loki, Mimir, Tempo, Cortex).",
                    formatAddress(check)),
-            phrase("Its members can be read and not joined: they take no datagrams."),
+            phrase("Use Observe mode. Swimscope cannot join this cluster because its nodes do not "
+                   "accept UDP."),
             check.find(CheckKind::Dskit)};
 }
 
 EndpointMessage describeHung(const EndpointCheckResult& check) {
-    return {phrase("Something at {0} accepts connections and never says a word, nor does it "
-                   "answer pings: a process that stands still, or a proxy without a member "
-                   "behind it.",
+    return {phrase("{0} accepts TCP connections but sends no data and does not respond to pings. "
+                   "It may be a hung process or a proxy with no backend.",
                    formatAddress(check)),
-            phrase("Look whether the process is stopped or starved; where a proxy or a "
-                   "port-forward is in between, reach the member directly."),
+            phrase("Check whether the process is stopped or starved of resources. If you use a "
+                   "proxy or port forward, connect to the node directly."),
             &firstResponse(check)};
 }
 
 EndpointMessage describeBusy(const EndpointCheckResult& check) {
-    return {phrase("The member at {0} answers a ping and refuses push/pulls: it is serving as "
-                   "many as it can.",
+    return {phrase("The node at {0} responds to pings but has reached its limit of concurrent "
+                   "push/pull requests.",
                    formatAddress(check)),
-            phrase("Try again later; members that join by the hundred cause this for a moment."),
+            phrase("Try again later. This can happen briefly when hundreds of nodes join at once."),
             &findResponse(check, {CheckReply::Ack})};
 }
 
 EndpointMessage describeLabelMismatch(const EndpointCheckResult& check) {
     const CheckResponse* unlabeled = check.find(CheckKind::Unlabeled);
     if (unlabeled != nullptr && unlabeled->received > 0) {
-        return {phrase("The member at {0} takes no label, and ours is {1}.", formatAddress(check),
-                       quoteUntrusted(check.label)),
-                phrase("Clear the label."), unlabeled};
+        return {phrase("The node at {0} does not use a label, but label {1} is configured.",
+                       formatAddress(check), quoteUntrusted(check.label)),
+                phrase("Connect without a label."), unlabeled};
     }
     if (check.label.empty()) {
-        return {phrase("The member at {0} expects a label and we have none.", formatAddress(check)),
-                phrase("Set the label of the cluster: its members are started with it."),
+        return {phrase("The node at {0} requires a label, but none is configured.",
+                       formatAddress(check)),
+                phrase("Set the label that the cluster's nodes were started with."),
                 &firstResponse(check)};
     }
-    return {phrase("The member at {0} expects another label than {1}.", formatAddress(check),
-                   quoteUntrusted(check.label)),
-            phrase("Correct the label; it must match byte for byte."), &firstResponse(check)};
+    return {phrase("The label {1} does not match the label of the node at {0}.",
+                   formatAddress(check), quoteUntrusted(check.label)),
+            phrase("Check the label. It must match exactly."), &firstResponse(check)};
 }
 
 EndpointMessage describeNoKey(const EndpointCheckResult& check) {
     const CheckResponse& first = firstResponse(check);
     if (first.reply == CheckReply::Err) {
-        return {phrase("The cluster at {0} wants encryption, answers in the clear and we have no "
-                       "key; it says {1}.",
+        return {phrase("The cluster at {0} requires encryption, but no gossip key is configured. "
+                       "The node returned a plaintext error: {1}.",
                        formatAddress(check), quoteUntrusted(first.detail)),
-                phrase("Enter the cluster's gossip key; its rollout of encryption is half done."),
+                phrase("Enter the cluster's gossip key. The cluster is partway through enabling "
+                       "encryption."),
                 &first};
     }
     const unsigned version = first.bytes.size() > 5 ? first.bytes[5] : 0;
-    return {phrase("The cluster at {0} is encrypted and we have no key (version {1} blocks).",
+    return {phrase("The cluster at {0} is encrypted (encryption version {1}), but no gossip key is "
+                   "configured.",
                    formatAddress(check), version),
-            phrase("Enter the cluster's gossip key: Consul's and Serf's 'encrypt', 'serf "
-                   "keygen'."),
+            phrase("Enter the cluster's gossip key. In Consul and Serf, this is the 'encrypt' "
+                   "setting, generated with a command such as 'serf keygen'."),
             &first};
 }
 
@@ -214,66 +213,67 @@ EndpointMessage describeKeyOrder(const EndpointCheckResult& check) {
     const std::string nodeName = check.namesAtAddress.empty()
                                      ? formatAddress(check)
                                      : quoteUntrusted(check.namesAtAddress.front());
-    return {other->request.key == 1
-                ? phrase("{0} reads only the second of our {1} keys, and we encrypt with the "
-                         "first.",
-                         nodeName, check.keys)
-                : phrase("{0} reads only key {1} of our {2}, and we encrypt with the first.",
-                         nodeName, other->request.key + 1, check.keys),
-            phrase("Put that key first."), &firstResponse(check)};
+    return {other->request.key == 1 ? phrase("{0} accepts only the second of the {1} configured "
+                                             "keys, but Swimscope encrypts with the first.",
+                                             nodeName, check.keys)
+                                    : phrase("{0} accepts only key {1} of the {2} configured keys, "
+                                             "but Swimscope encrypts with the first.",
+                                             nodeName, other->request.key + 1, check.keys),
+            phrase("Move the accepted key to the top of the key list."), &firstResponse(check)};
 }
 
 EndpointMessage describeWrongKey(const EndpointCheckResult& check) {
-    return {check.keys > 1
-                ? phrase("The cluster at {0} is encrypted with another key than our {1}.",
-                         formatAddress(check), check.keys)
-                : phrase("The cluster at {0} is encrypted with another key than ours.",
-                         formatAddress(check)),
-            phrase("Enter the key in use; 'serf keys -list' or 'consul keyring -list' on a "
-                   "member counts them. A wrong label spoils decryption too."),
-            &firstResponse(check)};
+    return {
+        check.keys > 1
+            ? phrase("None of the {1} configured gossip keys matches the cluster at {0}.",
+                     formatAddress(check), check.keys)
+            : phrase("The configured gossip key does not match the cluster at {0}.",
+                     formatAddress(check)),
+        phrase("Enter the current gossip key. To list the keys, run 'serf keys -list' or 'consul "
+               "keyring -list' on a node. A wrong label also causes decryption to fail."),
+        &firstResponse(check)};
 }
 
 EndpointMessage describeNotEncrypted(const EndpointCheckResult& check) {
-    return {phrase("The cluster at {0} is not encrypted and we encrypt; it says {1}.",
+    return {phrase("The cluster at {0} is not encrypted, but a gossip key is configured. The node "
+                   "returned an error: {1}.",
                    formatAddress(check), quoteUntrusted(firstResponse(check).detail)),
-            phrase("Connect without a key."), &firstResponse(check)};
+            phrase("Connect without a gossip key."), &firstResponse(check)};
 }
 
 EndpointMessage describePartlyEncrypted(const EndpointCheckResult& check) {
-    return {phrase("The member at {0} understands our key and answers in the clear: encryption "
-                   "is being rolled out.",
-                   formatAddress(check)),
-            phrase("Finish the rollout on the cluster, or connect without the key "
-                   "meanwhile."),
-            &firstResponse(check)};
+    return {
+        phrase("The node at {0} accepts the gossip key but responds in plaintext. Encryption is "
+               "only partly enabled.",
+               formatAddress(check)),
+        phrase("Finish enabling encryption on the cluster, or connect without the key until then."),
+        &firstResponse(check)};
 }
 
 EndpointMessage describeTruncated(const EndpointCheckResult& check) {
     const CheckResponse& first = firstResponse(check);
     return {first.detail.empty()
-                ? phrase("The member at {0} begins an answer and breaks off after {1} bytes.",
+                ? phrase("The response from {0} was truncated after {1} bytes.",
                          formatAddress(check), first.received)
-                : phrase("The member at {0} begins an answer and breaks off after {1} bytes: "
-                         "{2}.",
+                : phrase("The response from {0} was truncated after {1} bytes: {2}.",
                          formatAddress(check), first.received, first.detail),
-            phrase("Try again; if it stays so, the member or something in between cuts long "
-                   "answers."),
+            phrase("Try again. If the problem persists, the node or a device on the network path "
+                   "is truncating large responses."),
             &first};
 }
 
 EndpointMessage describeUnknownProtocol(const EndpointCheckResult& check) {
     const CheckResponse& first = firstResponse(check);
     return {first.reply == CheckReply::Text
-                ? phrase("Something else listens at {0} and says {1}.", formatAddress(check),
-                         quoteUntrusted(first.detail))
-                : phrase("What listens at {0} does not speak memberlist.", formatAddress(check)),
+                ? phrase("The service at {0} is not a memberlist node. It responded with {1}.",
+                         formatAddress(check), quoteUntrusted(first.detail))
+                : phrase("The service at {0} is not a memberlist node.", formatAddress(check)),
             gossipPortAdvice(check), &first};
 }
 
 EndpointMessage describeClosed(const EndpointCheckResult& check) {
-    return {phrase("What listens at {0} closes every stream without a byte: a proxy without a "
-                   "member behind it, or a port for something else.",
+    return {phrase("{0} closes every TCP connection without a response. It may be a proxy with no "
+                   "backend or a different service.",
                    formatAddress(check)),
             gossipPortAdvice(check), &firstResponse(check)};
 }
@@ -281,9 +281,9 @@ EndpointMessage describeClosed(const EndpointCheckResult& check) {
 EndpointMessage describeSwappedAddresses(const EndpointCheckResult& check) {
     const std::string nodeName = quoteUntrusted(poller::lookUpName(check).name);
     const std::string other = quoteUntrusted(check.namesAtAddress.front());
-    return {phrase("{0} and {1} advertise each other's address: {0} answers at {2}.", nodeName,
+    return {phrase("{0} and {1} advertise each other's address. {0} responds at {2}.", nodeName,
                    other, formatAddress(check)),
-            phrase("Swap the advertised addresses of {0} and {1}.", nodeName, other),
+            phrase("Swap the advertise addresses of {0} and {1}.", nodeName, other),
             &firstResponse(check)};
 }
 
@@ -293,19 +293,18 @@ EndpointMessage describeUnexpectedName(const EndpointCheckResult& check) {
     const std::string expectedName = misplaced ? check.namesAtAddress.front() : check.expectedName;
     if (misplaced) {
         return {
-            phrase("{0} lives at {1}, where the cluster believes {2}.", quoteUntrusted(nodeName),
-                   formatAddress(check), quoteUntrusted(expectedName)),
-            phrase("Compare the advertised addresses of {0} and {1}.", quoteUntrusted(nodeName),
+            phrase("{0} responds at {1}, but the cluster lists {2} at that address.",
+                   quoteUntrusted(nodeName), formatAddress(check), quoteUntrusted(expectedName)),
+            phrase("Check the advertise addresses of {0} and {1}.", quoteUntrusted(nodeName),
                    quoteUntrusted(expectedName)),
             &firstResponse(check)};
     }
-    return {nodeName.empty() ? phrase("A member lives at {0} and it is not {1}.",
-                                      formatAddress(check), quoteUntrusted(expectedName))
-                             : phrase("A member lives at {0} and it is not {1}: it is {2}.",
-                                      formatAddress(check), quoteUntrusted(expectedName),
-                                      quoteUntrusted(nodeName)),
-            phrase("The address was given to somebody else, or the member was renamed: look up "
-                   "where {0} is now.",
+    return {nodeName.empty() ? phrase("The node at {0} is not {1}.", formatAddress(check),
+                                      quoteUntrusted(expectedName))
+                             : phrase("The node at {0} is {2}, not {1}.", formatAddress(check),
+                                      quoteUntrusted(expectedName), quoteUntrusted(nodeName)),
+            phrase("Check the current address of {0}. This address was reassigned, or the node was "
+                   "renamed.",
                    quoteUntrusted(expectedName)),
             &firstResponse(check)};
 }
@@ -313,18 +312,17 @@ EndpointMessage describeUnexpectedName(const EndpointCheckResult& check) {
 EndpointMessage describeDuplicateAddress(const EndpointCheckResult& check) {
     const std::string firstName = quoteUntrusted(check.namesAtAddress.front());
     const std::string other = quoteUntrusted(check.namesAtAddress.back());
-    return {phrase("{0} and {1} share the address {2} and answer there in turn.", firstName, other,
+    return {phrase("{0} and {1} share the address {2} and respond alternately.", firstName, other,
                    formatAddress(check)),
-            phrase("Give {0} and {1} addresses of their own.", firstName, other),
+            phrase("Assign different addresses to {0} and {1}.", firstName, other),
             &firstResponse(check)};
 }
 
 EndpointMessage describeLoadBalancer(const EndpointCheckResult& check) {
-    return {phrase("{0} leads to another member each time: it is a load balancer's address, not "
-                   "a member's.",
+    return {phrase("{0} is a load balancer. Each connection reaches a different node.",
                    formatAddress(check)),
-            phrase("It is good enough to begin with; to look at one member, use that member's own "
-                   "address."),
+            phrase("Use this address only as a seed. To inspect a specific node, connect to that "
+                   "node's address."),
             &firstResponse(check)};
 }
 
@@ -343,34 +341,34 @@ Phrase formatCulprits(const poller::VersionConflict& clash) {
 EndpointMessage describeVersionConflict(const EndpointCheckResult& check) {
     const poller::VersionConflict& clash = *check.versionConflict;
     if (clash.incompatibleNodes.empty()) {
-        return {phrase("No protocol version fits all members: {0}.", clash.description),
-                phrase("Compare the versions in the table; joins and merges fail until they meet."),
+        return {phrase("No protocol version is supported by all nodes: {0}.", clash.description),
+                phrase("Compare the protocol versions in the member list. Joins and push/pull "
+                       "syncs fail until the versions are compatible."),
                 &firstResponse(check)};
     }
-    return {base::plural(clash.incompatibleCount,
-                         "No protocol version fits all members because of {0}, which {1}.",
-                         "No protocol version fits all members because of {0}, which {1} (each).",
-                         formatCulprits(clash), clash.description),
-            phrase("Upgrade or restart that member; until then every join and merge fails."),
+    return {base::plural(clash.incompatibleCount, "Incompatible protocol version: {0} {1}.",
+                         "Incompatible protocol versions: each of {0} {1}.", formatCulprits(clash),
+                         clash.description),
+            phrase("Upgrade or restart the incompatible node. Until then, all joins and push/pull "
+                   "syncs fail."),
             &firstResponse(check)};
 }
 
 EndpointMessage describeLocalVersionRejected(const EndpointCheckResult& check) {
-    return {phrase("The cluster at {0} does not take us in: our node {1}.", formatAddress(check),
+    return {phrase("Cannot join the cluster at {0}: the local node {1}.", formatAddress(check),
                    *check.localVersionConflict),
-            phrase("Choose the dialect that the cluster speaks; \"auto\" finds it by itself."),
+            phrase("Select the application that the cluster runs, or use \"auto\" to detect it."),
             &firstResponse(check)};
 }
 
 EndpointMessage describeUdpBlocked(const EndpointCheckResult& check) {
     const auto& failed = check.unnamedPing.sendError;
-    return {!failed
-                ? phrase("The member at {0} answers by TCP, and no datagram gets through.",
-                         formatAddress(check))
-                : phrase("The member at {0} answers by TCP, and no datagram gets through ({1}).",
-                         formatAddress(check), failed->reason),
-            phrase("Open UDP on the same port, both ways. Through a TCP port-forward this is "
-                   "expected: peeks work, pings do not."),
+    return {!failed ? phrase("The node at {0} responds over TCP but not over UDP.",
+                             formatAddress(check))
+                    : phrase("The node at {0} responds over TCP but not over UDP ({1}).",
+                             formatAddress(check), failed->reason),
+            phrase("Allow UDP on the same port in both directions. This result is expected with a "
+                   "TCP port forward, where polling works but pings do not."),
             &firstResponse(check)};
 }
 
@@ -559,12 +557,12 @@ const EndpointCause* findCause(EndpointSigns signs) {
 
 EndpointMessage describeHealthy(const EndpointCheckResult& check) {
     const std::string nodeName = poller::lookUpName(check).name;
-    Phrase rows = base::counted(check.rows, "{0} member", "{0} members");
-    return {nodeName.empty() ? phrase("The member at {0} answers by TCP and by UDP and lists {1}.",
+    Phrase rows = base::counted(check.rows, "{0} node", "{0} nodes");
+    return {nodeName.empty() ? phrase("The node at {0} responds over TCP and UDP and lists {1}.",
                                       formatAddress(check), rows)
-                             : phrase("{0} at {1} answers by TCP and by UDP and lists {2}.",
+                             : phrase("{0} at {1} responds over TCP and UDP and lists {2}.",
                                       quoteUntrusted(nodeName), formatAddress(check), rows),
-            phrase("Nothing to do."), &firstResponse(check)};
+            phrase("No action is needed."), &firstResponse(check)};
 }
 
 }  // namespace swimscope::diagnosis

@@ -34,15 +34,15 @@ base::Phrase formatJoinAdvice(InboundStatus inbound) {
         case InboundStatus::NotRequested:
             return {};
         case InboundStatus::NotMeasured:
-            return base::phrase("Whether members can ping this computer is not measured.");
+            return base::phrase("Inbound UDP to this host was not tested.");
         case InboundStatus::Open:
-            return base::phrase("It can ping this computer, as members must.");
+            return base::phrase("The node can ping this host, as required for joining.");
         case InboundStatus::Closed:
             break;
     }
     return base::phrase(
-        "It cannot ping this computer: address translation or a firewall is in between. Members "
-        "would accuse us all the time if we joined: read the cluster instead.");
+        "The node cannot ping this host because of NAT or a firewall. If Swimscope joined, peers "
+        "would constantly suspect it. Use Observe mode instead.");
 }
 
 }  // namespace
@@ -74,10 +74,10 @@ EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check) {
     finding.joinAdvice = formatJoinAdvice(finding.inbound);
     if (const auto restriction = serverOnlyReason(check.memberList);
         restriction && !finding.joinAdvice.empty()) {
-        finding.joinAdvice = base::phrase("{0} Read it without joining.", *restriction);
+        finding.joinAdvice = base::phrase("{0} Use Observe mode instead.", *restriction);
     }
     if (finding.healthy() && finding.inbound == InboundStatus::Closed) {
-        finding.advice = base::phrase("Let UDP in before you join.");
+        finding.advice = base::phrase("Allow inbound UDP before joining.");
     }
     if (finding.cause == CauseCode::KeyOrder) {
         finding.key = check.find(poller::CheckKind::OtherKey)->request.key;

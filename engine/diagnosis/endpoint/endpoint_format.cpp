@@ -46,53 +46,52 @@ Phrase appendDetail(const Phrase& text, const std::string& detail) {
 }
 
 Phrase formatPushPull(const Phrase& description, const EndpointCheckResult& check) {
-    return check.keys > 0 ? phrase("{0}, encrypted", description)
-                          : phrase("{0}, in the clear", description);
+    return check.keys > 0 ? phrase("{0} (encrypted)", description)
+                          : phrase("{0} (plaintext)", description);
 }
 
 Phrase formatRequest(const poller::CheckRequest& tried, const EndpointCheckResult& check) {
     switch (tried.kind) {
         case CheckKind::AsConfigured:
-            return formatPushPull(check.label.empty() ? phrase("an empty push/pull")
-                                                      : phrase("an empty push/pull with label {0}",
+            return formatPushPull(check.label.empty() ? phrase("push/pull")
+                                                      : phrase("push/pull with label {0}",
                                                                quoteUntrusted(check.label)),
                                   check);
         case CheckKind::OtherKey:
-            return phrase("an empty push/pull, encrypted with key {0} of {1}", tried.key + 1,
-                          check.keys);
+            return phrase("push/pull (encrypted with key {0} of {1})", tried.key + 1, check.keys);
         case CheckKind::Unlabeled:
-            return formatPushPull(phrase("an empty push/pull without a label"), check);
+            return formatPushPull(phrase("push/pull without a label"), check);
         case CheckKind::PartialLabel:
-            return phrase("half a label, and later the rest");
+            return phrase("label sent in two parts");
         case CheckKind::Dskit:
-            return phrase("the byte 02 of dskit's transport, then an empty push/pull");
+            return phrase("push/pull over the dskit transport (prefix 0x02)");
         case CheckKind::TlsHello:
-            return phrase("a TLS hello");
+            return phrase("TLS ClientHello");
         case CheckKind::Ping:
-            return phrase("a stream ping for nobody by name");
+            return phrase("ping for any node");
         case CheckKind::NamedPing:
             break;
     }
-    return phrase("a stream ping for {0}", quoteUntrusted(tried.targetName));
+    return phrase("ping for {0}", quoteUntrusted(tried.targetName));
 }
 
 Phrase formatResponse(const CheckResponse& response) {
     switch (response.reply) {
         case CheckReply::NotConnected:
-            return phrase("not connected: {0}", response.detail);
+            return phrase("connection failed ({0})", response.detail);
         case CheckReply::Unresponsive:
-            return phrase("connected, and no byte came within {0}",
+            return phrase("connected, no response within {0}",
                           base::formatMilliseconds(response.elapsed));
         case CheckReply::Closed:
-            return appendDetail(phrase("connected, and closed without a byte"), response.detail);
+            return appendDetail(phrase("connection closed without a response"), response.detail);
         case CheckReply::LabelRead:
-            return phrase("connected, and closed when the label was whole");
+            return phrase("connection closed after the full label was sent");
         default:
             break;
     }
     const auto prefix =
         base::BytesView(response.bytes).first(std::min<std::size_t>(response.bytes.size(), 16));
-    return phrase("{0} bytes after {1}, beginning {2}", response.received,
+    return phrase("received {0} bytes in {1}, starting with {2}", response.received,
                   base::formatMilliseconds(response.elapsed), base::toHex(prefix));
 }
 
@@ -100,10 +99,10 @@ void appendPingEvidence(const PingResult& pings, const Phrase& target, std::vect
     if (pings.sent == 0) {
         return;
     }
-    Phrase result = pings.rtt ? phrase("ack after {0}", base::formatMilliseconds(*pings.rtt))
-                              : appendDetail(phrase("no ack to {0}", pings.sent),
+    Phrase result = pings.rtt ? phrase("ack received in {0}", base::formatMilliseconds(*pings.rtt))
+                              : appendDetail(phrase("no ack, {0} sent", pings.sent),
                                              pings.sendError ? pings.sendError->reason.text() : "");
-    out.push_back(phrase("UDP: ping for {0}: {1}", target, result));
+    out.push_back(phrase("UDP ping for {0}: {1}", target, result));
 }
 
 Phrase formatNames(const std::vector<std::string>& names) {
@@ -122,28 +121,28 @@ std::string quoteUntrusted(std::string_view text) {
 
 std::vector<Phrase> formatEvidence(const EndpointCheckResult& check) {
     if (check.unresolved) {
-        return {phrase("looked up {0}: {1}", quoteUntrusted(check.target), check.resolveError)};
+        return {phrase("DNS lookup of {0}: {1}", quoteUntrusted(check.target), check.resolveError)};
     }
     std::vector<Phrase> out;
     for (const CheckResponse& response : check.responses) {
-        out.push_back(phrase("TCP {0}: {1}: {2}", response.address.toString(),
+        out.push_back(phrase("TCP {0}, {1}: {2}", response.address.toString(),
                              formatRequest(response.request, check), formatResponse(response)));
     }
-    appendPingEvidence(check.unnamedPing, phrase("nobody by name"), out);
+    appendPingEvidence(check.unnamedPing, phrase("any node"), out);
     appendPingEvidence(check.namedPing, base::verbatim(quoteUntrusted(check.pingedName)), out);
     if (check.reversePing.sent > 0) {
         out.push_back(check.reversePing.rtt
-                          ? phrase("UDP: asked to ping us at {0}: it did after {1}",
+                          ? phrase("UDP reverse probe to {0}: ping received in {1}",
                                    check.self.toString(),
                                    base::formatMilliseconds(*check.reversePing.rtt))
-                          : phrase("UDP: asked to ping us at {0}: no ping came to {1} requests",
+                          : phrase("UDP reverse probe to {0}: no ping received, {1} requested",
                                    check.self.toString(), check.reversePing.sent));
     }
     if (check.rows > 0) {
-        Phrase rows = base::counted(check.rows, "{0} row", "{0} rows");
+        Phrase rows = base::counted(check.rows, "{0} node", "{0} nodes");
         out.push_back(check.namesAtAddress.empty()
-                          ? phrase("its table has {0}, none of them at this address", rows)
-                          : phrase("its table has {0}, {1} at this address", rows,
+                          ? phrase("Member list: {0}, none at this address", rows)
+                          : phrase("Member list: {0}, including {1} at this address", rows,
                                    formatNames(check.namesAtAddress)));
     }
     return out;

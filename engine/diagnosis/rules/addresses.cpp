@@ -99,7 +99,7 @@ bool findAddressClash(const ClusterSnapshot& snapshot, std::size_t member,
         }
         out.push_back(
             makeDuplicateAddressFinding(*advertised, {std::string(name), std::string(otherName)})
-                .evidence(phrase("{0} says that it is at {1}, and answers at {2}", name,
+                .evidence(phrase("{0} advertises {1} but responds at {2}", name,
                                  advertised->toString(), address->toString()))
                 .build());
         return true;
@@ -112,12 +112,12 @@ Finding makeSwappedAddressFinding(std::string_view a, std::string_view b,
                                   const base::Endpoint& addressOfA) {
     FindingBuilder finding(CauseCode::SwappedAddresses, Severity::Critical,
                            std::string(a) + "|" + std::string(b));
-    return finding.text(phrase("{0} and {1} advertise each other's address: swap them", a, b))
+    return finding.text(phrase("Swapped advertise addresses: {0} and {1}", a, b))
         .evidence(
-            phrase("{0} answers at {1}, where {2} says that it is", b, addressOfB.toString(), a))
+            phrase("{0} responds at {1}, which is advertised by {2}", b, addressOfB.toString(), a))
         .evidence(
-            phrase("{0} answers at {1}, where {2} says that it is", a, addressOfA.toString(), b))
-        .advice(phrase("Set the advertise address of each to its own."))
+            phrase("{0} responds at {1}, which is advertised by {2}", a, addressOfA.toString(), b))
+        .advice(phrase("Set each node's advertise address to the address of its own host."))
         .culprit(a)
         .culprit(b)
         .build();
@@ -127,10 +127,10 @@ FindingBuilder makeDuplicateAddressFinding(const base::Endpoint& address,
                                            const std::vector<std::string>& names) {
     FindingBuilder finding(CauseCode::DuplicateAddress, Severity::Critical, address.toString());
     finding
-        .text(phrase("one address is given to {0} hosts: {1} are both at {2}", names.size(),
+        .text(phrase("Duplicate address: {2} is used by {0} hosts ({1})", names.size(),
                      formatList(names), address.toString()))
-        .advice(phrase("Give each host an address of its own; both of them run, so remove "
-                       "neither."));
+        .advice(phrase("Assign a unique address to each host. Do not remove the nodes, because "
+                       "they are still running."));
     for (const std::string& name : names) {
         finding.culprit(name);
     }

@@ -76,8 +76,9 @@ Finding makeDormant(const Finding& finding) {
     Finding remark = finding;
     remark.severity = Severity::Info;
     remark.advisesRemoval = false;
-    remark.text = base::phrase("just over, unless it comes back: {0}", finding.text);
-    remark.advice = base::phrase("Wait a little: if it does not come back, this goes by itself.");
+    remark.text = base::phrase("Recently cleared: {0}", finding.text);
+    remark.advice = base::phrase(
+        "Wait briefly. This finding resolves automatically unless the problem recurs.");
     return remark;
 }
 
@@ -191,7 +192,7 @@ void FindingTracker::resolve(base::Instant at, Finding finding) {
                          at,
                          {},
                          Severity::Info,
-                         base::phrase("over: {0}", finding.text),
+                         base::phrase("Resolved: {0}", finding.text),
                          listCulprits(finding)});
     finding.until = at;
     m_resolved.insert(m_resolved.begin(), std::move(finding));
@@ -314,9 +315,10 @@ Finding FindingBuilder::build() {
 
 FindingBuilder makeUdpBlockedFinding(std::string_view name) {
     FindingBuilder finding(CauseCode::UdpBlocked, Severity::Warning, name);
-    finding.text(phrase("{0} answers over TCP, but no ping reaches it: UDP is blocked", name))
+    finding.text(phrase("UDP blocked: {0} (responds over TCP only)", name))
         .advice(phrase(
-            "Open UDP for the gossip port of {0}, both ways; members with blocked UDP flap.", name))
+            "Allow UDP on the gossip port of {0} in both directions. Blocked UDP causes flapping.",
+            name))
         .culprit(name);
     return finding;
 }

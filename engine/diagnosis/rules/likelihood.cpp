@@ -18,7 +18,7 @@ struct LearnedCounts {
     std::array<std::uint32_t, kSymptomKindCount> occurrences;
 };
 const std::initializer_list<LearnedCounts> kLearned = {
-#include "engine/diagnosis/learnt_likelihood.inc"
+#include "engine/diagnosis/learned_likelihood.inc"
 };
 
 /// A symptom seen in at most this many training runs is treated as noise.

@@ -59,10 +59,10 @@ private:
         if (tally.dead > 0) {
             add(SymptomKind::ReportedDead,
                 status.incarnation() == swim::kMaxIncarnation
-                    ? phrase("{0} is held dead by {1} of {2} at the highest incarnation there "
-                             "is: no refutation is possible",
-                             status.name(), tally.dead, formatObserverCount(tally.all()))
-                    : phrase("{0} is held dead by {1} of {2}", status.name(), tally.dead,
+                    ? phrase(
+                          "{0} is marked dead by {1} of {2} (maximum incarnation, cannot refute)",
+                          status.name(), tally.dead, formatObserverCount(tally.all()))
+                    : phrase("{0} is marked dead by {1} of {2}", status.name(), tally.dead,
                              formatObserverCount(tally.all())),
                 onsets()[m_member].dead, by);
         }
@@ -123,8 +123,8 @@ private:
             return m_snapshot.requestRecheck(std::max(due, back));
         }
         add(SymptomKind::ReportedDead,
-            phrase("{0} answers us, and has left for {1} of {2}", status.name(), polled.size(),
-                   formatObserverCount(sides.all())),
+            phrase("{0} is responding but is marked as left by {1} of {2}", status.name(),
+                   polled.size(), formatObserverCount(sides.all())),
             first);
     }
 
@@ -137,7 +137,7 @@ private:
             m_snapshot.requestRecheck(due);
         } else if (status.history()->disputedSince) {
             add(SymptomKind::Missing,
-                phrase("{0} answers us, and nobody else lists it", status.name()),
+                phrase("{0} is responding but is not listed by any other node", status.name()),
                 *status.history()->disputedSince);
         }
         if (status.verdict() != Verdict::Dead) {
@@ -145,8 +145,8 @@ private:
         }
         add(SymptomKind::Reaped,
             status.serfStatus() == "failed"
-                ? phrase("{0} failed, and the cluster's tables have forgotten it", status.name())
-                : phrase("{0} was a member, and nobody lists it any more", status.name()),
+                ? phrase("{0} failed and was reaped from all member lists", status.name())
+                : phrase("{0} is no longer listed by any node", status.name()),
             status.since());
     }
 
@@ -163,7 +163,7 @@ private:
                 first = std::min(first, entry.at);
             }
             add(SymptomKind::ReportedSuspect,
-                phrase("{0} is suspected by {1}, as gossip has it", status.name(),
+                phrase("{0} is suspected by {1} (reported in gossip)", status.name(),
                        formatList(suspecters)),
                 first);
         }
@@ -190,9 +190,8 @@ private:
         }
         if (!without.empty()) {
             add(SymptomKind::Missing,
-                plural(without.size(), "{0} is missing at {1} of {2}: {3} does not list it",
-                       "{0} is missing at {1} of {2}: {3} do not list it", status.name(),
-                       without.size(), formatObserverCount(sides.all()),
+                phrase("{0} is not listed by {1} of {2} ({3})", status.name(), without.size(),
+                       formatObserverCount(sides.all()),
                        formatList(m_snapshot.responderNames(without))),
                 earliest(without),
                 without.size() == 1 ? m_snapshot.responderName(without.front()) : std::string());
@@ -215,8 +214,8 @@ private:
                                      reach->failureKind == poller::FetchError::NoNetwork;
             if (isConfirmed) {
                 add(SymptomKind::FetchFailed,
-                    phrase("{0} at {1} could not be read: {2}", status.name(),
-                           reach->address.toString(), reach->failureReason),
+                    phrase("Cannot poll {0} at {1}: {2}", status.name(), reach->address.toString(),
+                           reach->failureReason),
                     *reach->failedSince);
             }
         }
@@ -229,12 +228,12 @@ private:
         }
         if (streamsOnly) {
             add(SymptomKind::NoAck,
-                phrase("{0} pings to {1} in a row were lost", reach->consecutiveLosses,
+                phrase("{0} consecutive pings to {1} were lost", reach->consecutiveLosses,
                        status.name()),
                 reach->lostSince.value_or(*reach->tcpOnlySince));
         } else {
-            add(SymptomKind::PingLoss, phrase("pings to {0} are lost now and then", status.name()),
-                m_snapshot.now());
+            add(SymptomKind::PingLoss,
+                phrase("Pings to {0} are lost intermittently", status.name()), m_snapshot.now());
         }
     }
 
@@ -242,7 +241,7 @@ private:
         if (m_snapshot.isFlapping(m_member) && !m_snapshot.hasAnyPacketLoss()) {
             const auto suspecters = m_context.suspicions.refutedSuspecters(status.name());
             add(SymptomKind::RepeatedRefutes,
-                phrase("others lost {0} and found it again, {1} times", status.name(),
+                phrase("{0} was suspected or marked dead and recovered {1} times", status.name(),
                        m_snapshot.recoveryCount(m_member)),
                 status.history()->refutations.empty() ? status.history()->disputes.front().from
                                                       : status.history()->refutations.front(),

@@ -6,8 +6,9 @@ namespace swimscope::diagnosis {
 
 const char* symptomName(SymptomKind kind) {
     constexpr std::array<const char*, kSymptomKindCount> kSymptomNames{
-        "held-dead",   "held-suspect", "missing", "forgotten", "unread", "no-ack",
-        "loses-pings", "unlinked",     "refutes", "restarted", "renamed"};
+        "reported-dead",        "reported-suspect", "missing",   "reaped",
+        "poll-failed",          "no-ack",           "ping-loss", "link-down",
+        "repeated-refutations", "restarted",        "renamed"};
     return kSymptomNames[static_cast<std::size_t>(kind)];
 }
 

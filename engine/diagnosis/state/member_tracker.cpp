@@ -44,19 +44,19 @@ Phrase formatTagChanges(base::BytesView before, base::BytesView now) {
     for (const auto& [key, value] : added) {
         const auto was = old.find(key);
         if (was == old.end()) {
-            parts.push_back(phrase("{0} {1} is new", key, formatTagValue(value)));
+            parts.push_back(phrase("added {0}={1}", key, formatTagValue(value)));
         } else if (was->second != value) {
-            parts.push_back(phrase("{0} from {1} to {2}", key, formatTagValue(was->second),
+            parts.push_back(phrase("changed {0} from {1} to {2}", key, formatTagValue(was->second),
                                    formatTagValue(value)));
         }
     }
     for (const auto& [key, value] : old) {
         if (added.count(key) == 0) {
-            parts.push_back(phrase("{0} {1} is gone", key, formatTagValue(value)));
+            parts.push_back(phrase("removed {0}={1}", key, formatTagValue(value)));
         }
     }
     if (parts.empty()) {
-        return phrase("{0} bytes of metadata became {1}", before.size(), now.size());
+        return phrase("metadata changed from {0} to {1} bytes", before.size(), now.size());
     }
     return formatList(std::move(parts));
 }
@@ -331,7 +331,7 @@ void MemberTracker::checkExpiry(const Inputs& inputs, RowUpdate& update) {
     const bool serfReaped = isReapedBySerf(inputs, unlisted, update);
     if (serfReaped) {
         add(Change::Kind::Left, Severity::Info, inputs.now, update.name,
-            phrase("{0} is gone: it was dead, and no agent remembers it any more", update.name));
+            phrase("Failed node {0} was reaped by all agents", update.name));
     }
     if (serfReaped || (unlisted && left)) {
         m_expired.emplace_back(update.name);
@@ -749,12 +749,13 @@ void MemberTracker::emitChanges(base::Instant at, const RowUpdate& update,
     }
     if (now.nodeVerdict().disputed && !before->nodeVerdict().disputed) {
         add(Change::Kind::Disputed, Severity::Warning, at, now.name(),
-            phrase("{0} is {1} for {2} of {3}, and others go on denying it", now.name(),
+            phrase("Inconsistent views: {2} of {3} nodes report {0} as {1}", now.name(),
                    formatVerdict(now.verdict()), now.agreeing(), now.voters()));
     } else if (before->nodeVerdict().disputed && !now.nodeVerdict().disputed &&
                before->verdict() == now.verdict()) {
         add(Change::Kind::Returned, Severity::Info, at, now.name(),
-            phrase("{0} is {1} for all again", now.name(), formatVerdict(now.verdict())));
+            phrase("Views consistent again: all nodes report {0} as {1}", now.name(),
+                   formatVerdict(now.verdict())));
     }
     if (before->hasRecord() && before->identity() != now.identity()) {
         emitIdentityChange(at, *before->identity(), *now.identity());
@@ -767,7 +768,7 @@ void MemberTracker::emitVerdictChange(Verdict before, const MemberStatus& now) {
             break;
         case Verdict::Alive:
             add(Change::Kind::Returned, Severity::Info, now.since(), now.name(),
-                phrase("{0} is alive again; it was {1}", now.name(), formatVerdict(before)));
+                phrase("{0} recovered (was {1})", now.name(), formatVerdict(before)));
             break;
         case Verdict::Suspect:
             add(Change::Kind::Suspected, Severity::Warning, now.since(), now.name(),
@@ -777,7 +778,8 @@ void MemberTracker::emitVerdictChange(Verdict before, const MemberStatus& now) {
             break;
         case Verdict::Dead:
             add(Change::Kind::Died, Severity::Critical, now.since(), now.name(),
-                phrase("{0} is dead for {1} of {2}", now.name(), now.agreeing(), now.voters()));
+                phrase("{0} was marked dead by {1} of {2} nodes", now.name(), now.agreeing(),
+                       now.voters()));
             break;
         case Verdict::Left:
             add(Change::Kind::Left, Severity::Info, now.since(), now.name(),
@@ -790,7 +792,7 @@ void MemberTracker::emitIdentityChange(base::Instant at, const wire::Identity& b
                                        const wire::Identity& now) {
     if (!sameMetadata(before.meta(), now.meta())) {
         add(Change::Kind::TagsChanged, Severity::Info, at, now.name(),
-            phrase("{0} changed its tags: {1}", now.name(),
+            phrase("Tags updated on {0}: {1}", now.name(),
                    formatTagChanges(before.meta(), now.meta())));
     }
     if (!before.address().isSameAddress(now.address())) {

@@ -212,14 +212,21 @@ void ReachabilityTracker::recordResponse(base::Instant now, const std::string& m
     m_missed.clear();
 }
 
-void ReachabilityTracker::handleUdpRestored(base::Instant now) {
-    std::size_t answering = 0;
+bool ReachabilityTracker::isUdpUnavailable() const {
+    std::size_t responding = 0;
     std::size_t tcpOnlyCount = 0;
-    for (auto entry = m_members.begin(); entry != m_members.end() && answering == 0; ++entry) {
-        answering += entry->second.respondsToPings() ? 1 : 0;
-        tcpOnlyCount += entry->second.isTcpOnly() ? 1 : 0;
+    for (const auto& [name, reach] : m_members) {
+        if (reach.respondsToPings()) {
+            return false;
+        }
+        responding += reach.fetchedAt && !reach.isFailing() ? 1 : 0;
+        tcpOnlyCount += reach.isTcpOnly() ? 1 : 0;
     }
-    if (!isUdpBlockedLocally(answering, tcpOnlyCount)) {
+    return isUdpBlockedLocally(0, tcpOnlyCount) || (responding == 1 && tcpOnlyCount == 1);
+}
+
+void ReachabilityTracker::handleUdpRestored(base::Instant now) {
+    if (!isUdpUnavailable()) {
         return;
     }
     for (auto& [name, entry] : m_members) {
@@ -372,7 +379,7 @@ void ReachabilityTracker::handlePing(base::Instant now, const poller::PingComple
     }
     if (ping.failure == io::Failure::Forbidden && reach->isFailing()) {
         reach->failureKind = poller::FetchError::Forbidden;
-        reach->failureReason = phrase("this computer does not let a ping out");
+        reach->failureReason = phrase("this host blocks outbound pings");
     }
     if (ping.rtt && reach->consecutiveLosses >= kSilentPings) {
         handleUdpRestored(now);

@@ -158,6 +158,9 @@ public:
     /// Returns true if a node's absence from `from` to `until` coincides with an outage of this
     /// host.
     bool wasLocalOutage(base::Instant from, base::Instant until) const;
+    /// Returns true if no node acks UDP pings although nodes respond over TCP. Two such nodes are
+    /// required, unless only one responds at all, as through a port-forward.
+    bool isUdpUnavailable() const;
 
     const Reachability* find(std::string_view member) const;
     const std::map<std::string, Reachability, std::less<>>& all() const { return m_members; }

@@ -54,7 +54,7 @@ RingMembership::RingMembership(const poller::MemberView& view, const apps::UserS
                 continue;
             }
             apps::Tags& tags = m_tags[std::string(member)];
-            tags[ring.key] = instance.state + (instance.readOnly ? ", read only" : "");
+            tags[ring.key] = instance.state + (instance.readOnly ? ", read-only" : "");
             if (!instance.zone.empty()) {
                 tags[kZone] = instance.zone;
             }

@@ -82,24 +82,24 @@ bool wasIsolated(const ClusterSnapshot& snapshot, std::string_view name, base::I
 }  // namespace
 
 Phrase formatEvidence(const SuspicionRecord& suspicion, const std::string& self) {
-    const Phrase summary = suspicion.dead ? phrase("{0} declared it dead at incarnation {1}",
+    const Phrase summary = suspicion.dead ? phrase("Declared dead by {0} at incarnation {1}",
                                                    suspicion.suspecter, suspicion.incarnation)
-                                          : phrase("{0} suspects it at incarnation {1}",
+                                          : phrase("Suspected by {0} at incarnation {1}",
                                                    suspicion.suspecter, suspicion.incarnation);
     if (!self.empty() && suspicion.suspecter == self) {
-        return phrase("{0}: that is our own node", summary);
+        return phrase("{0} (raised by the local node)", summary);
     }
     switch (suspicion.source) {
         case SuspicionSource::Direct:
-            return phrase("{0}, first hand: it told us itself", summary);
+            return phrase("{0} (received directly from that node)", summary);
         case SuspicionSource::Relayed:
             return suspicion.sender == self
-                       ? phrase("{0}, as our own node has heard", summary)
-                       : phrase("{0}, heard from {1}", summary, suspicion.sender);
+                       ? phrase("{0} (received by the local node)", summary)
+                       : phrase("{0} (relayed by {1})", summary, suspicion.sender);
         case SuspicionSource::PushPull:
             break;
     }
-    return phrase("{0}, passed on: it has this from another's table", summary);
+    return phrase("{0} (learned from another node through push/pull)", summary);
 }
 
 SuspicionTracker::Case* SuspicionTracker::findOrAddCase(std::string_view target) {

@@ -5,7 +5,7 @@
 
 #include <swimscope/cluster.h>
 
-static swimscope::Cluster* running = nullptr;
+static swimscope::Cluster* activeCluster = nullptr;
 
 int main(int argc, char** argv) {
     if (argc < 3) {
@@ -18,16 +18,16 @@ int main(int argc, char** argv) {
     config.bind = argv[2];
     config.seeds.assign(argv + 3, argv + argc);
     config.onJoin = [&](const swimscope::Member& member) {
-        std::cout << member.name << " is here" << std::endl;
+        std::cout << member.name << " joined" << std::endl;
         if (member.name != cluster->name()) {
             cluster->send(member.name, "hello from " + cluster->name());
         }
     };
     config.onLeave = [](const swimscope::Member& member) {
-        std::cout << member.name << " has gone" << std::endl;
+        std::cout << member.name << " left or failed" << std::endl;
     };
     config.onMessage = [](const swimscope::Message& message) {
-        std::cout << "heard: " << message.bytes << std::endl;
+        std::cout << "received: " << message.bytes << std::endl;
     };
     config.onNotice = [](const std::string& notice) { std::cerr << notice << std::endl; };
 
@@ -37,9 +37,9 @@ int main(int argc, char** argv) {
         std::cerr << error << "\n";
         return 1;
     }
-    running = cluster.get();
-    std::signal(SIGINT, [](int) { running->stop(); });
-    std::signal(SIGTERM, [](int) { running->stop(); });
+    activeCluster = cluster.get();
+    std::signal(SIGINT, [](int) { activeCluster->stop(); });
+    std::signal(SIGTERM, [](int) { activeCluster->stop(); });
     cluster->run();
     cluster->leave();
 }

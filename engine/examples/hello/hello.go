@@ -19,18 +19,18 @@ type hello struct {
 	list *memberlist.Memberlist
 	// Handlers run on memberlist's goroutines, some with its lock held, so calls back into
 	// memberlist must be made from another goroutine.
-	greet chan *memberlist.Node
+	joined chan *memberlist.Node
 }
 
 func (h *hello) NotifyJoin(node *memberlist.Node) {
-	fmt.Println(node.Name, "is here")
+	fmt.Println(node.Name, "joined")
 	if node.Name != h.name {
-		h.greet <- node
+		h.joined <- node
 	}
 }
-func (h *hello) NotifyLeave(node *memberlist.Node)          { fmt.Println(node.Name, "has gone") }
+func (h *hello) NotifyLeave(node *memberlist.Node)          { fmt.Println(node.Name, "left or failed") }
 func (h *hello) NotifyUpdate(node *memberlist.Node)         {}
-func (h *hello) NotifyMsg(bytes []byte)                     { fmt.Println("heard:", string(bytes)) }
+func (h *hello) NotifyMsg(bytes []byte)                     { fmt.Println("received:", string(bytes)) }
 func (h *hello) NodeMeta(limit int) []byte                  { return nil }
 func (h *hello) GetBroadcasts(overhead, limit int) [][]byte { return nil }
 func (h *hello) LocalState(join bool) []byte                { return nil }
@@ -40,7 +40,7 @@ func main() {
 	if len(os.Args) < 4 {
 		log.Fatal("usage: hello NAME IP PORT [SEED ...]")
 	}
-	h := &hello{name: os.Args[1], greet: make(chan *memberlist.Node, 1000)}
+	h := &hello{name: os.Args[1], joined: make(chan *memberlist.Node, 1000)}
 	config := memberlist.DefaultLANConfig()
 	config.Name = h.name
 	config.BindAddr = os.Args[2]
@@ -54,7 +54,7 @@ func main() {
 	}
 	h.list = list
 	go func() {
-		for node := range h.greet {
+		for node := range h.joined {
 			if err := list.SendReliable(node, []byte("hello from "+h.name)); err != nil {
 				log.Print(err)
 			}

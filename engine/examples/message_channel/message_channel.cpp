@@ -15,84 +15,84 @@
 
 namespace {
 
-constexpr std::size_t kLargestGossiped = 1400 / 2;
-constexpr std::size_t kMaxWaiting = 200;
-constexpr std::size_t kMaxRemembered = 1000;
+constexpr std::size_t kMaxGossipSize = 1400 / 2;
+constexpr std::size_t kMaxQueued = 200;
+constexpr std::size_t kMaxSeen = 1000;
 
 class Channel {
 public:
     explicit Channel(swimscope::Cluster& cluster) : m_cluster(cluster) {}
 
     void publish(const std::string& message) {
-        if (message.size() <= kLargestGossiped) {
-            remember(message);
+        if (message.size() <= kMaxGossipSize) {
+            markSeen(message);
             m_cluster.broadcast(message);
-        } else if (m_waiting.size() >= kMaxWaiting) {
-            std::cout << "dropped " << ++m_dropped << " so far" << std::endl;
+        } else if (m_queue.size() >= kMaxQueued) {
+            std::cout << "queue full, messages dropped: " << ++m_dropped << std::endl;
         } else {
-            m_waiting.push_back(message);
+            m_queue.push_back(message);
             sendNext();
         }
     }
 
-    void heard(const swimscope::Message& message) {
+    void handleMessage(const swimscope::Message& message) {
         if (!message.reliable) {
-            if (!remember(message.bytes)) {
+            if (!markSeen(message.bytes)) {
                 return;
             }
             m_cluster.broadcast(message.bytes);
         }
-        std::cout << "received " << message.bytes.size() << " bytes by "
-                  << (message.reliable ? "stream" : "gossip") << std::endl;
+        std::cout << "received " << message.bytes.size() << " bytes via "
+                  << (message.reliable ? "TCP" : "gossip") << std::endl;
     }
 
 private:
     void sendNext() {
-        while (m_underWay == 0 && !m_waiting.empty()) {
+        while (m_pendingSends == 0 && !m_queue.empty()) {
             for (const swimscope::Member& member : m_cluster.members()) {
                 if (member.name != m_cluster.name()) {
-                    ++m_underWay;
-                    m_cluster.send(member.name, m_waiting.front(),
-                                   [this](const swimscope::OperationResult&) { sent(); });
+                    ++m_pendingSends;
+                    m_cluster.send(member.name, m_queue.front(),
+                                   [this](const swimscope::OperationResult&) { onSendFinished(); });
                 }
             }
-            m_waiting.pop_front();
+            m_queue.pop_front();
         }
     }
-    void sent() {
-        --m_underWay;
+    void onSendFinished() {
+        --m_pendingSends;
         sendNext();
     }
 
     /// Records a message. Returns false if it is a duplicate.
-    bool remember(const std::string& message) {
+    bool markSeen(const std::string& message) {
         if (!m_seen.insert(message).second) {
             return false;
         }
-        m_inOrder.push_back(message);
-        if (m_inOrder.size() > kMaxRemembered) {
-            m_seen.erase(m_inOrder.front());
-            m_inOrder.pop_front();
+        m_seenOrder.push_back(message);
+        if (m_seenOrder.size() > kMaxSeen) {
+            m_seen.erase(m_seenOrder.front());
+            m_seenOrder.pop_front();
         }
         return true;
     }
 
     swimscope::Cluster& m_cluster;
-    std::deque<std::string> m_waiting;
-    std::size_t m_underWay = 0;
+    std::deque<std::string> m_queue;
+    std::size_t m_pendingSends = 0;
     std::size_t m_dropped = 0;
     std::set<std::string> m_seen;
-    std::deque<std::string> m_inOrder;
+    std::deque<std::string> m_seenOrder;
 };
 
 /// Publishes the complete lines read from standard input. Returns false at end of input.
-bool publishInput(Channel& channel, std::string& unread) {
+bool publishInput(Channel& channel, std::string& pending) {
     char buffer[65536];
     const ssize_t size = ::read(STDIN_FILENO, buffer, sizeof buffer);
-    unread.append(buffer, size > 0 ? static_cast<std::size_t>(size) : 0);
-    for (std::size_t end = 0; (end = unread.find('\n')) != std::string::npos;) {
-        channel.publish(unread.substr(0, end));
-        unread.erase(0, end + 1);
+    pending.append(buffer, size > 0 ? static_cast<std::size_t>(size) : 0);
+    for (std::size_t end = 0; (end = pending.find('\n')) != std::string::npos;) {
+        channel.publish(pending.substr(0, end));
+        pending.erase(0, end + 1);
     }
     return size > 0;
 }
@@ -106,32 +106,34 @@ int main(int argc, char** argv) {
         std::cerr << "usage: message_channel NAME IP:PORT [SEED ...]\n";
         return 2;
     }
-    Channel* channel = nullptr;
+    Channel* activeChannel = nullptr;
     swimscope::Config config;
     config.name = argv[1];
     config.bind = argv[2];
     config.seeds.assign(argv + 3, argv + argc);
     config.onJoin = [](const swimscope::Member& member) {
-        std::cout << "member " << member.name << std::endl;
+        std::cout << member.name << " joined" << std::endl;
     };
-    config.onMessage = [&](const swimscope::Message& message) { channel->heard(message); };
+    config.onMessage = [&](const swimscope::Message& message) {
+        activeChannel->handleMessage(message);
+    };
     std::string error;
     const auto cluster = swimscope::Cluster::create(config, error);
     if (!cluster) {
         std::cerr << error << "\n";
         return 1;
     }
-    Channel here(*cluster);
-    channel = &here;
+    Channel channel(*cluster);
+    activeChannel = &channel;
     std::signal(SIGINT, [](int) { stopped = 1; });
     std::signal(SIGTERM, [](int) { stopped = 1; });
 
-    std::string unread;
+    std::string pending;
     pollfd fds[] = {{cluster->fd(), POLLIN, 0}, {STDIN_FILENO, POLLIN, 0}};
     while (stopped == 0) {
         ::poll(fds, 2, 200);
         cluster->dispatch();
-        if (fds[1].revents != 0 && !publishInput(here, unread)) {
+        if (fds[1].revents != 0 && !publishInput(channel, pending)) {
             fds[1].fd = -1;
         }
     }

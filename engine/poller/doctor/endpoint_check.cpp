@@ -62,7 +62,7 @@ void EndpointCheck::begin(base::Instant now) {
     if (!seed || seed->port == 0) {
         m_result.unresolved = true;
         m_result.resolveError =
-            seed ? base::LocalizedText(base::phrase("there is no port 0")) : seed.error();
+            seed ? base::LocalizedText(base::phrase("port 0 is not valid")) : seed.error();
         m_done = true;
         return;
     }
@@ -301,7 +301,8 @@ bool EndpointCheck::handleData(base::Instant now, io::ExchangeId id, base::Bytes
     }
     connection.due = std::min(now + stepTimeout(), connection.hardDeadline);
     if (connection.raw.received > kMaxCheckResponseBytes) {
-        connection.raw.reason = base::phrase("it is larger than any cluster's table should be");
+        connection.raw.reason =
+            base::phrase("the response exceeds the size limit for a member list");
         finishRequest(now, RawCheckResponse::End::Faulted);
     }
     return true;
@@ -437,7 +438,7 @@ void EndpointCheck::expire(base::Instant now) {
     if (m_resolving && now >= m_resolveDue) {
         m_resolving.reset();
         m_result.unresolved = true;
-        m_result.resolveError = "the resolver did not answer";
+        m_result.resolveError = "DNS lookup timed out";
         m_done = true;
         return;
     }
@@ -452,7 +453,8 @@ void EndpointCheck::expire(base::Instant now) {
             if (!connection.open) {
                 connection.raw.reason = base::phrase("timed out");
             } else if (connection.raw.reason.empty()) {
-                connection.raw.reason = base::phrase("the rest did not come in time");
+                connection.raw.reason =
+                    base::phrase("timed out waiting for the rest of the response");
             }
             finishRequest(now, connection.open ? RawCheckResponse::End::TimedOut
                                                : RawCheckResponse::End::NotOpened);

@@ -26,7 +26,8 @@ void EndpointChecker::completeFinishedChecks() {
         m_checks.erase(m_checks.begin() + static_cast<std::ptrdiff_t>(i));
         context().emitEvent(EndpointChecked{
             active->id, std::make_shared<const EndpointCheckResult>(active->check.result())});
-        context().completeCommand(active->id, /*ok=*/true, base::phrase("examined"));
+        context().completeCommand(active->id, /*ok=*/true,
+                                  base::phrase("Endpoint check completed"));
     }
 }
 
@@ -38,7 +39,8 @@ bool EndpointChecker::handleCommand(base::Instant now, PollerCommandId id,
     }
     if (m_checks.size() >= kMaxEndpointChecks) {
         context().completeCommand(
-            id, /*ok=*/false, base::phrase("too many contacts are being examined: wait for those"));
+            id, /*ok=*/false,
+            base::phrase("Too many endpoint checks are running. Try again when they finish."));
         return true;
     }
     m_checks.push_back(std::make_unique<ActiveCheck>(id, context(), *request));
@@ -51,7 +53,7 @@ void EndpointChecker::stop(base::Instant) {
     for (const auto& active : m_checks) {
         active->check.cancel();
         context().completeCommand(active->id, /*ok=*/false,
-                                  base::phrase("stopped before there was a verdict"));
+                                  base::phrase("Endpoint check canceled"));
     }
     m_checks.clear();
 }

@@ -23,10 +23,11 @@ struct VersionLayout {
 };
 constexpr VersionLayout kVersionLayouts[] = {
     {0, 1, 2,
-     base::Template<3>("speaks protocol {0} and understands {1}, while the others meet in {2}")},
+     base::Template<3>(
+         "uses protocol version {0} and supports {1}, but the other nodes support {2}")},
     {3, 4, 5,
      base::Template<3>(
-         "speaks application protocol {0} and understands {1}, while the others meet in {2}")}};
+         "uses delegate protocol version {0} and supports {1}, but the other nodes support {2}")}};
 
 using Vsn = std::array<std::uint8_t, kVersions>;
 
@@ -92,7 +93,7 @@ base::Phrase formatRange(unsigned min, unsigned max) {
 
 base::Phrase describe(const std::vector<Group>& groups, const Group& outlier) {
     if (std::all_of(outlier.vsn.begin(), outlier.vsn.end(), [](auto byte) { return byte == 0; })) {
-        return base::phrase("names no protocol version at all");
+        return base::phrase("advertises no protocol version");
     }
     for (const VersionLayout& layout : kVersionLayouts) {
         const Range peerRange = commonRange(groups, layout, &outlier);
@@ -106,7 +107,7 @@ base::Phrase describe(const std::vector<Group>& groups, const Group& outlier) {
                                 formatRange(peerRange.min, peerRange.max));
         }
     }
-    return base::phrase("does not fit the others");
+    return base::phrase("is incompatible with the other nodes");
 }
 
 }  // namespace
@@ -121,7 +122,7 @@ std::optional<VersionConflict> findVersionConflict(std::span<const ViewRow> rows
         return areCompatible(groups, &group);
     });
     if (outlier == groups.end()) {
-        conflict.description = base::phrase("several members exclude each other");
+        conflict.description = base::phrase("several nodes have mutually incompatible versions");
         return conflict;
     }
     conflict.description = describe(groups, *outlier);

@@ -44,7 +44,7 @@ void sortAndDeduplicate(std::vector<ViewRow>& rows) {
 }
 
 base::Phrase formatMissingRows(std::size_t missing, std::size_t read) {
-    return base::phrase("{0} of {1} announced members did not come", missing, missing + read);
+    return base::phrase("{0} of {1} member list entries are missing", missing, missing + read);
 }
 
 }  // namespace
@@ -69,22 +69,20 @@ FetchResponse parseFetchResponse(base::BytesView body, IdentityCache& identities
     if (reader.missing() > 0) {
         response.partial = true;
         response.reason = response.rows.size() == kMaxRows
-                              ? base::phrase("more than {0} members are not shown", kMaxRows)
+                              ? base::phrase("only the first {0} nodes are shown", kMaxRows)
                               : formatMissingRows(reader.missing(), response.rows.size());
     }
     if (!response.partial && tooLong > 0) {
         response.partial = true;
         response.reason = base::plural(
-            tooLong,
-            "{0} member is not shown: its name or its metadata is longer than any real one",
-            "{0} members are not shown: their names or their metadata are longer than any real one",
-            tooLong);
+            tooLong, "{0} node is omitted because its name or metadata is too long",
+            "{0} nodes are omitted because their names or metadata are too long", tooLong);
     }
     const base::BytesView state = reader.userState();
     response.userState = base::toBytes(state.first(std::min(state.size(), kMaxUserStateBytes)));
     if (!response.partial && !reader.isUserStateComplete()) {
         response.partial = true;
-        response.reason = base::phrase("the application's state is cut");
+        response.reason = base::phrase("the application state is truncated");
     }
     sortAndDeduplicate(response.rows);
     return response;

@@ -232,8 +232,8 @@ void FetchScheduler::enforceBufferLimit(base::Instant now) {
         }
     }
     if (total > kMaxBufferedBytes) {
-        longest->fetch->truncate(now,
-                                 base::phrase("cut short: unfinished answers hold too many bytes"));
+        longest->fetch->truncate(
+            now, base::phrase("aborted because pending responses exceed the buffer limit"));
         longest->due = base::Instant::min();
     }
 }

@@ -119,13 +119,11 @@ bool isSoleAdvertiser(const MemberView& view, const std::string& name) {
 MemberFetch::FailureInfo makeTimeoutFailure(const TcpRequest& request, base::Duration waited) {
     return request.accepted()
                ? MemberFetch::FailureInfo{FetchError::Unresponsive,
-                                          base::phrase("it accepts connections and is "
-                                                       "unresponsive: not a byte within {0}",
+                                          base::phrase("connected, but no response within {0}",
                                                        formatTimeout(waited))}
                : MemberFetch::FailureInfo{
                      FetchError::TimedOut,
-                     base::phrase("it can not be reached: no connection within {0}",
-                                  formatTimeout(waited))};
+                     base::phrase("connection timed out after {0}", formatTimeout(waited))};
 }
 
 }  // namespace
@@ -233,10 +231,10 @@ void MemberFetch::advance(base::Instant now) {
 void MemberFetch::handleNamePingDone(base::Instant now) {
     const std::unique_ptr<StreamPing> ping = std::move(m_ping);
     if (const auto& refusal = ping->connectError()) {
-        return fail(now,
-                    {toFetchError(refusal->kind),
-                     base::phrase("it can not be reached: {0}", refusal->reason)},
-                    /*accepted=*/false);
+        return fail(
+            now,
+            {toFetchError(refusal->kind), base::phrase("cannot connect: {0}", refusal->reason)},
+            /*accepted=*/false);
     }
     if (ping->timedOut()) {
         return fail(now, makeTimeoutFailure(*ping, m_context.options.streamTimeout),
@@ -348,12 +346,11 @@ void MemberFetch::checkTimeouts(base::Instant now) {
         m_check->startTcpPing(now);
     }
     if (!m_failure && silent >= timeouts.reportAfter) {
-        reportFailure(
-            bufferedBytes() > 0
-                ? FailureInfo{FetchError::Truncated,
-                              base::phrase("its answer stands still: not a byte within {0}",
-                                           formatTimeout(timeouts.reportAfter))}
-                : makeTimeoutFailure(pendingRequest(), timeouts.reportAfter));
+        reportFailure(bufferedBytes() > 0
+                          ? FailureInfo{FetchError::Truncated,
+                                        base::phrase("response stalled (no data for {0})",
+                                                     formatTimeout(timeouts.reportAfter))}
+                          : makeTimeoutFailure(pendingRequest(), timeouts.reportAfter));
     }
 }
 

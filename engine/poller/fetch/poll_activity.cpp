@@ -24,11 +24,10 @@ std::string formatMilliseconds(base::Duration duration) {
 
 base::Phrase formatFetchResult(const MemberView& view) {
     const std::string name = view.observer.empty() ? view.address.toString() : view.observer;
-    const base::Phrase listed =
-        base::plural(view.rows.size(), "{0} lists {1} member, answered in {2}",
-                     "{0} lists {1} members, answered in {2}", name, view.rows.size(),
-                     formatMilliseconds(view.elapsed()));
-    return view.partial ? base::phrase("{0}, partial: {1}", listed, view.reason) : listed;
+    const base::Phrase listed = base::plural(view.rows.size(), "{0} returned {1} node in {2}",
+                                             "{0} returned {1} nodes in {2}", name,
+                                             view.rows.size(), formatMilliseconds(view.elapsed()));
+    return view.partial ? base::phrase("{0} (incomplete: {1})", listed, view.reason) : listed;
 }
 
 }  // namespace
@@ -50,9 +49,9 @@ bool PollActivity::handleCommand(base::Instant now, PollerCommandId id,
     } else if (const auto* seek = std::get_if<AddFormerMember>(&command)) {
         m_former.add(now, seek->name, seek->address);
         queueDownNode(seek->name, seek->address);
-        context().completeCommand(
-            id, /*ok=*/true,
-            base::phrase("{0} is looked for at {1}", seek->name, seek->address.toString()));
+        context().completeCommand(id, /*ok=*/true,
+                                  base::phrase("Polling {0} at its last address, {1}", seek->name,
+                                               seek->address.toString()));
     } else {
         return false;
     }
@@ -89,10 +88,10 @@ void PollActivity::tryNextAddress(PollerCommandId id) {
 }
 
 void PollActivity::begin(base::Instant now, PollerCommandId id, const PollCluster& pollCommand) {
-    endPoll("replaced by another sweep");
+    endPoll(base::phrase("Polling restarted"));
     if (pollCommand.seeds.empty()) {
-        return context().completeCommand(
-            id, /*ok=*/false, base::phrase("a sweep begins somewhere: no seed was given"));
+        return context().completeCommand(id, /*ok=*/false,
+                                         base::phrase("Cannot poll: no seed address specified"));
     }
     m_poll.emplace(ActivePoll{});
     m_poll->id = id;
@@ -104,21 +103,21 @@ void PollActivity::begin(base::Instant now, PollerCommandId id, const PollCluste
 }
 
 void PollActivity::stop(base::Instant now) {
-    endPoll("stopped");
+    endPoll(base::phrase("Polling stopped"));
     advance(now);
 }
 
 /// Ends the PollCluster command and its fetches. Explicit FetchMembers commands continue.
-void PollActivity::endPoll(const std::string& reason) {
+void PollActivity::endPoll(const base::Phrase& reason) {
     if (!m_poll) {
         return;
     }
     std::erase_if(m_lookups, [](const auto& entry) { return !entry.second.request; });
     m_scheduler.cancelRound();
     const std::uint64_t rounds = m_poll->rounds - (m_poll->round ? 1 : 0);
-    context().completeCommand(
-        m_poll->id, m_poll->hadResponse,
-        base::phrase("{0} after {1}", reason, base::counted(rounds, "{0} round", "{0} rounds")));
+    context().completeCommand(m_poll->id, m_poll->hadResponse,
+                              base::plural(rounds, "{0} ({1} round completed)",
+                                           "{0} ({1} rounds completed)", reason, rounds));
     m_poll.reset();
 }
 
@@ -193,8 +192,8 @@ bool PollActivity::handleResolved(base::Instant now, io::ResolveId id,
     m_lookups.erase(found);
     const auto usable = addresses.first(std::min(addresses.size(), kMaxAddressesPerName));
     const base::LocalizedText noAddress =
-        reason.empty() ? base::phrase("the name has no address")
-                       : base::phrase("the name has no address: {0}", reason);
+        reason.empty() ? base::phrase("the host name did not resolve to an address")
+                       : base::phrase("DNS lookup failed: {0}", reason);
     if (lookup.request) {
         Request& request = m_requests.at(*lookup.request);
         request.addresses.assign(usable.begin(), usable.end());

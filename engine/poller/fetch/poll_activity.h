@@ -94,7 +94,7 @@ private:
     void begin(PollerCommandId id, const FetchMembers& fetch);
     void begin(base::Instant now, PollerCommandId id, const PollCluster& pollCommand);
     void tryNextAddress(PollerCommandId id);
-    void endPoll(const std::string& reason);
+    void endPoll(const base::Phrase& reason);
     void startRound(base::Instant now);
     void addSeed(const std::string& text);
     void advance(base::Instant now);

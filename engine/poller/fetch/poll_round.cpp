@@ -28,14 +28,15 @@ bool isUsable(const base::IpAddress& ip, const base::Endpoint& seenFrom) {
 base::Phrase unusableReason(const base::Endpoint& address, const base::Endpoint& seenFrom) {
     const base::IpAddress ip = address.ip.unmapped();
     if (!ip.isV4() && !ip.isV6()) {
-        return base::phrase("it advertises no address");
+        return base::phrase("the node advertises no address");
     }
     if (ip.isUnspecified()) {
-        return base::phrase("it advertises a wildcard address, which nobody can dial");
+        return base::phrase(
+            "the node advertises a wildcard address, which peers cannot connect to");
     }
     if (!isUsable(ip, seenFrom)) {
         return base::phrase(
-            "it advertises a loopback address, where everybody finds nobody but itself");
+            "the node advertises a loopback address, which other hosts cannot reach");
     }
     return {};
 }
@@ -242,9 +243,9 @@ PollProgress PollRound::progress(base::Instant now) const {
 
 base::Phrase PollRound::summary(base::Instant now) const {
     const base::Phrase head =
-        hasAnyResponse() ? base::phrase("{0} of {1} members answered in {2}", m_progress.answered,
+        hasAnyResponse() ? base::phrase("{0} of {1} nodes responded in {2}", m_progress.answered,
                                         m_progress.known, formatElapsed(now - m_startedAt))
-                         : base::phrase("nobody answered");
+                         : base::phrase("No node responded");
     base::Phrase failures;
     std::size_t listed = 0;
     for (const auto& [name, reason] : m_failures) {

@@ -75,7 +75,7 @@ void PushPullRequest::ended(base::Instant now) {
     if (m_decoder) {
         handleProgress(now, m_decoder->endOfInput());
     } else {
-        handleError(now, {io::Failure::Reset, base::phrase("closed")});
+        handleError(now, {io::Failure::Reset, base::phrase("connection closed")});
     }
 }
 
@@ -88,27 +88,25 @@ void PushPullRequest::handleProgress(base::Instant now, Progress progress) {
     }
     if (const auto* err = std::get_if<wire::Err>(&m_decoder->message())) {
         return fail(FetchError::InvalidResponse,
-                    base::phrase("it answers with an error: {0}",
+                    base::phrase("the node returned an error: {0}",
                                  base::truncateText(err->error, kMaxQuotedLength)));
     }
     if (!std::holds_alternative<wire::PushPull>(m_decoder->message())) {
-        return fail(FetchError::InvalidResponse,
-                    base::phrase("it answers with something else than its members"));
+        return fail(FetchError::InvalidResponse, base::phrase("the response is not a member list"));
     }
     finishResponse(now, FetchError::InvalidResponse, {});
 }
 
 void PushPullRequest::handleError(base::Instant now, const io::NetworkError& error) {
     if (!m_decoder) {
-        return fail(toFetchError(error.kind),
-                    base::phrase("it can not be reached: {0}", error.reason));
+        return fail(toFetchError(error.kind), base::phrase("cannot connect: {0}", error.reason));
     }
     if (m_decoder->received() == 0) {
         return fail(FetchError::Closed,
-                    base::phrase("it broke off before the first byte: {0}", error.reason));
+                    base::phrase("connection closed without a response: {0}", error.reason));
     }
     finishResponse(now, FetchError::Truncated,
-                   base::phrase("the answer broke off: {0}", error.reason));
+                   base::phrase("truncated response: {0}", error.reason));
 }
 
 void PushPullRequest::expire(base::Instant now) {
@@ -117,17 +115,14 @@ void PushPullRequest::expire(base::Instant now) {
     }
     if (!m_decoder) {
         return fail(FetchError::TimedOut,
-                    base::phrase("it can not be reached: no connection within {0}",
-                                 formatTimeout(m_timeout)));
+                    base::phrase("connection timed out after {0}", formatTimeout(m_timeout)));
     }
     if (m_decoder->received() == 0) {
-        return fail(
-            FetchError::Unresponsive,
-            base::phrase("it accepts connections and is unresponsive: not a byte within {0}",
-                         formatTimeout(m_timeout)));
+        return fail(FetchError::Unresponsive, base::phrase("connected, but no response within {0}",
+                                                           formatTimeout(m_timeout)));
     }
     finishResponse(now, FetchError::Truncated,
-                   base::phrase("the answer was not whole within {0}", formatTimeout(m_timeout)));
+                   base::phrase("response incomplete after {0}", formatTimeout(m_timeout)));
 }
 
 void PushPullRequest::truncate(base::Instant now, const base::LocalizedText& reason) {
@@ -142,11 +137,10 @@ void PushPullRequest::finishResponse(base::Instant now, FetchError errorKind,
     FetchResponse response = parseFetchResponse(m_decoder->partialPushPull(), m_identities,
                                                 context().options.defaultPort);
     if (response.rows.empty()) {
-        return fail(errorKind,
-                    !truncationReason.empty() ? truncationReason
-                    : response.partial
-                        ? base::phrase("the answer can not be read: {0}", response.reason)
-                        : base::phrase("the answer lists nobody, not even itself"));
+        return fail(errorKind, !truncationReason.empty() ? truncationReason
+                               : response.partial
+                                   ? base::phrase("invalid response: {0}", response.reason)
+                                   : base::phrase("the returned member list is empty"));
     }
     MemberView& result = m_view.emplace();
     result.address = m_address;
@@ -179,18 +173,18 @@ void PushPullRequest::fail(FetchError errorKind, base::LocalizedText reason) {
 base::Phrase PushPullRequest::faultText() const {
     switch (m_decoder->fault()) {
         case wire::StreamFault::Undecryptable:
-            return base::phrase("the answer is encrypted and none of our keys opens it");
+            return base::phrase("none of the configured gossip keys decrypts the response");
         case wire::StreamFault::NotEncrypted:
-            return base::phrase("the answer is not encrypted, and we have a key");
+            return base::phrase("the response is not encrypted, but a gossip key is configured");
         case wire::StreamFault::EncryptedWithoutKey:
-            return base::phrase("the answer is encrypted, and we have no key");
+            return base::phrase("the response is encrypted, but no gossip key is configured");
         case wire::StreamFault::Truncated:
             if (m_decoder->received() == 0) {
                 return base::phrase(
-                    "it closed without a word: the label is missing or wrong, it is busy, or it "
-                    "is no member");
+                    "connection closed without a response (missing or wrong label, busy node, or "
+                    "not a memberlist port)");
             }
-            return base::phrase("the answer broke off: {0}", m_decoder->reason());
+            return base::phrase("truncated response: {0}", m_decoder->reason());
         case wire::StreamFault::TooLarge:
         case wire::StreamFault::BadCompress:
         case wire::StreamFault::BadMessage:
@@ -198,7 +192,7 @@ base::Phrase PushPullRequest::faultText() const {
         case wire::StreamFault::BadLabel:
             break;
     }
-    return base::phrase("the answer can not be read: {0}", m_decoder->reason());
+    return base::phrase("invalid response: {0}", m_decoder->reason());
 }
 
 FetchError PushPullRequest::faultKind() const {

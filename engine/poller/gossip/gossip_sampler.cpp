@@ -66,7 +66,7 @@ std::optional<GossipReceived> decodeGossip(wire::MessageType type, base::BytesVi
             return event;
         }
         default:
-            reason = base::phrase("no gossip message");
+            reason = base::phrase("not a gossip message");
             return std::nullopt;
     }
 }
@@ -78,14 +78,14 @@ bool GossipSampler::handleCommand(base::Instant now, PollerCommandId id,
         return false;
     }
     if (request->perSecond < 0) {
-        context().completeCommand(
-            id, /*ok=*/true,
-            m_id ? base::phrase("the tap is off") : base::phrase("there was no tap"));
+        context().completeCommand(id, /*ok=*/true,
+                                  m_id ? base::phrase("Gossip sampling stopped")
+                                       : base::phrase("Gossip sampling is not running"));
         stop(now);
         return true;
     }
     if (m_id) {
-        context().completeCommand(*m_id, /*ok=*/true, base::phrase("another tap takes over"));
+        context().completeCommand(*m_id, /*ok=*/true, base::phrase("Gossip sampling restarted"));
     }
     const PollerOptions& options = context().options;
     const double requestedRate =
@@ -94,7 +94,7 @@ bool GossipSampler::handleCommand(base::Instant now, PollerCommandId id,
     if (rate < requestedRate) {
         context().emitEvent(PollerResult{
             id, /*final=*/false, /*ok=*/true,
-            base::phrase("no more than {0} pings a second are sent", static_cast<int>(rate))});
+            base::phrase("Rate limited to {0} pings per second", static_cast<int>(rate))});
     }
     m_id = id;
     m_interval = intervalForRate(rate);
@@ -105,7 +105,7 @@ bool GossipSampler::handleCommand(base::Instant now, PollerCommandId id,
 
 void GossipSampler::stop(base::Instant) {
     if (m_id) {
-        context().completeCommand(*m_id, /*ok=*/true, base::phrase("stopped"));
+        context().completeCommand(*m_id, /*ok=*/true, base::phrase("Gossip sampling stopped"));
     }
     m_id.reset();
     m_sent.clear();
@@ -172,7 +172,7 @@ bool GossipSampler::handleGossip(base::Instant, const base::Endpoint& from, wire
     if (!event) {
         ++context().rejected;
         context().emitEvent(
-            InputRejected{from, base::phrase("a gossip message can not be read: {0}", reason)});
+            InputRejected{from, base::phrase("invalid gossip message: {0}", reason)});
         return true;
     }
     if (const KnownMember* member = context().knownMembers.findByAddress(from)) {

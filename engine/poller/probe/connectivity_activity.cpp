@@ -40,13 +40,13 @@ bool ConnectivityActivity::handleCommand(base::Instant now, PollerCommandId id,
         context().knownMembers.liveCount() > 1) {
         context().completeCommand(
             id, /*ok=*/false,
-            base::phrase("links are measured by datagrams, and this cluster takes none"));
+            base::phrase("Cannot measure connectivity: this cluster does not use UDP"));
         return true;
     }
     if (sendProbe->interval <= base::Duration::zero() && context().knownMembers.liveCount() < 2) {
-        context().completeCommand(
-            id, /*ok=*/false,
-            base::phrase("fewer than two living members are known: peek or sweep first"));
+        context().completeCommand(id, /*ok=*/false,
+                                  base::phrase("Cannot measure connectivity: fewer than two live "
+                                               "nodes are known. Poll the cluster first."));
         return true;
     }
     m_id = id;
@@ -58,7 +58,8 @@ bool ConnectivityActivity::handleCommand(base::Instant now, PollerCommandId id,
 
 void ConnectivityActivity::stop(base::Instant) {
     if (m_id) {
-        context().completeCommand(*m_id, /*ok=*/true, base::phrase("stopped"));
+        context().completeCommand(*m_id, /*ok=*/true,
+                                  base::phrase("Connectivity measurement stopped"));
     }
     m_id.reset();
     m_phase = Phase::Idle;
@@ -79,19 +80,20 @@ void ConnectivityActivity::beginRound(base::Instant now) {
         m_nextRound = now + kMemberRecheckInterval;
         return;
     }
-    context().emitEvent(
-        PollerResult{*m_id, /*final=*/false, /*ok=*/true,
-                     base::phrase("{0} members, {1} pairs", m_members.size(), m_round.pairs())});
+    context().emitEvent(PollerResult{
+        *m_id, /*final=*/false, /*ok=*/true,
+        base::phrase("Measuring {1} node pairs ({0} nodes)", m_members.size(), m_round.pairs())});
     m_phase = Phase::Baseline;
     advance(now);
 }
 
 void ConnectivityActivity::endRound(base::Instant now) {
-    base::Phrase text =
-        base::phrase("{0} pairs reach each other, {1} do not, {2} helpers' answers are missing",
-                     m_counts.reachable, m_counts.unreachable, m_counts.unresponsive);
+    base::Phrase text = base::phrase(
+        "Node pairs: {0} reachable, {1} unreachable, {2} unknown (no response from the source "
+        "node)",
+        m_counts.reachable, m_counts.unreachable, m_counts.unresponsive);
     if (m_counts.skipped > 0) {
-        text = base::phrase("{0}, {1} pairs were gone before their turn", text, m_counts.skipped);
+        text = base::phrase("{0}, {1} skipped (node no longer alive)", text, m_counts.skipped);
     }
     reportResult(now, /*ok=*/true, std::move(text));
 }
@@ -119,8 +121,8 @@ void ConnectivityActivity::advance(base::Instant now) {
         if (m_members.isDone() && !m_members.hasAnyAck()) {
             return reportResult(
                 now, /*ok=*/false,
-                base::phrase("no member answers a ping of ours, so no link can be measured: UDP "
-                             "is closed between this computer and the cluster"));
+                base::phrase("Cannot measure connectivity: no node responds to pings. UDP is "
+                             "blocked between this host and the cluster."));
         }
         if (m_members.isDone()) {
             m_phase = Phase::Probing;

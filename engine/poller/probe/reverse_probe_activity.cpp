@@ -29,14 +29,15 @@ bool ReverseProbeActivity::handleCommand(base::Instant now, PollerCommandId id,
     if (!context().options.self) {
         context().completeCommand(
             id, /*ok=*/false,
-            base::phrase("no member can ping us: say at which address and port we can be reached"));
+            base::phrase("Cannot run reverse probes: set an advertise address and port at which "
+                         "nodes can reach this host"));
         return true;
     }
     if (m_id) {
         stop(now);
     }
     if (request->interval < base::Duration::zero()) {
-        context().completeCommand(id, /*ok=*/true, base::phrase("stopped"));
+        context().completeCommand(id, /*ok=*/true, base::phrase("Reverse probes stopped"));
         return true;
     }
     m_id = id;
@@ -50,7 +51,7 @@ bool ReverseProbeActivity::handleCommand(base::Instant now, PollerCommandId id,
 
 void ReverseProbeActivity::stop(base::Instant) {
     if (m_id) {
-        context().completeCommand(*m_id, /*ok=*/true, base::phrase("stopped"));
+        context().completeCommand(*m_id, /*ok=*/true, base::phrase("Reverse probes stopped"));
     }
     m_id.reset();
     m_pending.clear();
@@ -166,11 +167,10 @@ void ReverseProbeActivity::finish(const PendingProbe& pending) {
     ++m_missedCount;
     if (m_missedCount >= kMissesBeforeWarning && !m_suppressWarning && m_id) {
         m_suppressWarning = true;
-        context().emitEvent(
-            PollerResult{*m_id, /*final=*/false, /*ok=*/false,
-                         base::phrase("no member's ping arrives at {0}: a firewall or address "
-                                      "translation is in between",
-                                      context().options.self->toString())});
+        context().emitEvent(PollerResult{
+            *m_id, /*final=*/false, /*ok=*/false,
+            base::phrase("No inbound pings received at {0}. A firewall or NAT is blocking them.",
+                         context().options.self->toString())});
     }
 }
 

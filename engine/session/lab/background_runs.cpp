@@ -14,8 +14,7 @@ base::Status BackgroundRuns::compare(const sim::SavedRun& run, const sim::Option
     }
     auto comparison = std::make_unique<sim::Comparison>(*std::move(variant), options, timeline);
     if (!comparison->isDifferent()) {
-        return base::Error{
-            base::phrase("with these options the other run would be the same as this one")};
+        return base::Error{base::phrase("the options are identical to those of the current run")};
     }
     m_comparison = std::move(comparison);
     m_comparisonSnapshot = m_comparison->snapshot(timeline);

@@ -50,7 +50,7 @@ std::vector<sim::ExampleProgram> examplePrograms(const LabSettings& settings,
     }
     std::vector<sim::ExampleProgram> programs;
     constexpr std::array<std::array<const char*, 2>, 3> kSources{
-        {{"Python", "guest.py"}, {"Go", "guest.go"}, {"C++", "guest.cpp"}}};
+        {{"Python", "external_node.py"}, {"Go", "external_node.go"}, {"C++", "external_node.cpp"}}};
     for (const auto& [language, file] : kSources) {
         programs.push_back(
             {language, file, fillTemplate(exampleSource(file), address, settings.label)});

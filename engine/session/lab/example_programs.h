@@ -7,7 +7,8 @@
 
 namespace swimscope::session {
 
-/// Returns the content of a file in engine/examples/guest, or an empty string for an unknown name.
+/// Returns the content of a file in engine/examples/external_node, or an empty string for an
+/// unknown name.
 std::string_view exampleSource(std::string_view file);
 
 /// Returns example programs that can join a lab with these settings, with the address and label

@@ -194,15 +194,15 @@ void ExternalNodeMonitor::evaluateLinks(sim::LabExternalNodes& snapshot) const {
     snapshot.separated = unreachable * 10 >= pairs * 9;
     if (snapshot.separated) {
         snapshot.reachability = base::phrase(
-            "This network keeps its computers apart (client isolation), so guests may accuse each "
-            "other although they run: take a cable, a phone's hotspot, or this computer as the "
-            "access point");
+            "This network blocks traffic between its hosts (client isolation), so running external "
+            "nodes may suspect each other. Use a wired network, a phone hotspot or this host as "
+            "the access point.");
     } else if (unreachable == 0) {
-        snapshot.reachability = base::phrase("The guests reach each other");
+        snapshot.reachability = base::phrase("The external nodes can reach each other.");
     } else {
         snapshot.reachability = base::phrase(
-            "{0} of {1} pairs of guests do not reach each other, which a firewall on one of their "
-            "computers can do",
+            "{0} of {1} pairs of external nodes cannot reach each other. Check the firewalls on "
+            "their hosts.",
             unreachable, pairs);
     }
 }

@@ -23,7 +23,7 @@ void LabCommandHandler::execute(const SessionCommand& command) {
     const auto* broadcast = std::get_if<BroadcastCommand>(&command);
     const auto* send = std::get_if<SendCommand>(&command);
     if (!m_run.isLive() && ((broadcast && broadcast->envelope) || (send && send->envelope))) {
-        reply(false, base::phrase("Cannot send: simulated nodes do not support the envelope."));
+        reply(false, base::phrase("Cannot send: simulated nodes do not support envelopes."));
     } else if (std::holds_alternative<MembersCommand>(command)) {
         reportMembers();
     } else if (std::holds_alternative<HealthCommand>(command)) {
@@ -50,8 +50,9 @@ void LabCommandHandler::execute(const SessionCommand& command) {
             return sim::Restart{host, /*newAddress=*/false, std::nullopt};
         });
     } else if (!m_run.supports(command)) {
-        reply(false, m_run.isLive() ? base::phrase("a node of a live lab cannot be told that")
-                                    : base::phrase("a simulated node cannot do that"));
+        reply(false, m_run.isLive()
+                         ? base::phrase("this command is not supported in a live lab")
+                         : base::phrase("this command is not supported in a simulation"));
     } else if (const sim::HostId host = requireViewpoint(); host != sim::kNoHost) {
         m_run.sendToNode(m_id, host, command);
     }
@@ -83,23 +84,25 @@ void LabCommandHandler::applyAtNode(const std::string& name, MakeFault makeFault
 
 void LabCommandHandler::setViewpoint(sim::HostId host) {
     if (host > truth().size()) {
-        return reply(false, base::phrase("there is no node {0}", host));
+        return reply(false, base::phrase("node {0} does not exist", host));
     }
     if (host != sim::kNoHost && truth().host(host).external) {
         return reply(
-            false, base::phrase("{0} is a program from outside: what it believes stands in Beliefs",
-                                truth().host(host).name));
+            false,
+            base::phrase("{0} is an external node; its member list is on the Member views page",
+                         truth().host(host).name));
     }
     m_engine.m_viewpoint = host;
     m_engine.announceViewpoint({});
-    reply(true, host == sim::kNoHost ? base::phrase("seen from everybody")
-                                     : base::phrase("seen from {0}", truth().host(host).name));
+    reply(true, host == sim::kNoHost
+                    ? base::phrase("viewpoint set to all nodes")
+                    : base::phrase("viewpoint set to {0}", truth().host(host).name));
 }
 
 void LabCommandHandler::inspect(std::uint64_t serial) {
     if (serial == 0) {
         m_engine.m_inspection = nullptr;
-        return reply(true, base::phrase("nothing is shown"));
+        return reply(true, base::phrase("packet selection cleared"));
     }
     auto inspection = std::make_shared<LabInspection>();
     inspection->serial = serial;
@@ -114,8 +117,8 @@ void LabCommandHandler::inspect(std::uint64_t serial) {
     });
     const bool missing = inspection->notInFlight;
     m_engine.m_inspection = std::move(inspection);
-    reply(!missing,
-          missing ? base::phrase("the message is not in the air any more") : base::phrase("shown"));
+    reply(!missing, missing ? base::phrase("the packet is no longer in flight")
+                            : base::phrase("packet selected"));
 }
 
 void LabCommandHandler::reportMembers() {
@@ -123,7 +126,7 @@ void LabCommandHandler::reportMembers() {
     const std::size_t count = all.members.size();
     all.id = m_id;
     m_engine.report(std::move(all));
-    reply(true, base::counted(count, "{0} member", "{0} members"));
+    reply(true, base::counted(count, "{0} node", "{0} nodes"));
 }
 
 void LabCommandHandler::reportHealth() {
@@ -133,7 +136,7 @@ void LabCommandHandler::reportHealth() {
     }
     const swim::Node* node = m_run.world().node(host);
     if (node == nullptr) {
-        return reply(false, base::phrase("{0} does not run", truth().host(host).name));
+        return reply(false, base::phrase("{0} is not running", truth().host(host).name));
     }
     m_engine.reportMetrics(m_id);
     reply(true, base::phrase("health score {0}", node->counters().health));
@@ -141,7 +144,7 @@ void LabCommandHandler::reportHealth() {
 
 sim::HostId LabCommandHandler::requireViewpoint() {
     if (m_engine.m_viewpoint == sim::kNoHost) {
-        reply(false, base::phrase("choose a node first: everybody cannot do that"));
+        reply(false, base::phrase("this command requires a single node as the viewpoint"));
     }
     return m_engine.m_viewpoint;
 }
@@ -149,7 +152,7 @@ sim::HostId LabCommandHandler::requireViewpoint() {
 sim::HostId LabCommandHandler::requireHost(const std::string& name) {
     const sim::HostId host = truth().find(name);
     if (host == sim::kNoHost) {
-        reply(false, base::phrase("there is no node named {0}", name));
+        reply(false, base::phrase("unknown node \"{0}\"", name));
     }
     return host;
 }

@@ -52,7 +52,7 @@ std::string makeLabScript(const LabSettings& settings) {
     text += "seed " + std::to_string(settings.seed.value_or(1)) + "\n";
     text += std::string("timing ") + timingName(settings.timing) + "\n";
     for (const base::Bytes& key : settings.keys) {
-        text += "secret " + base::toHex(key) + "\n";
+        text += "gossip-key " + base::toHex(key) + "\n";
     }
     if (!settings.label.empty()) {
         text += "label " + settings.label + "\n";
@@ -70,16 +70,19 @@ namespace {
 /// Rejects settings that a live lab does not support. Runs before the script is parsed.
 base::Status checkLive(const LabSettings& settings) {
     if (!settings.savedRun.empty()) {
-        return base::Error{base::phrase("a saved run plays in a simulation, not in a live lab")};
+        return base::Error{
+            base::phrase("a saved run can be replayed only in a simulation, not in a live lab")};
     }
     if (settings.app != "plain" && settings.app != "serf") {
-        return base::Error{base::phrase("a live lab speaks plain or serf, not {0}", settings.app)};
+        return base::Error{base::phrase(
+            "invalid application \"{0}\": a live lab supports plain or serf", settings.app)};
     }
     const auto address = base::IpAddress::parse(settings.bind);
     if (!address || address->isUnspecified()) {
-        return base::Error{base::phrase(
-            "a live lab listens on one address of this computer, such as 10.0.0.5, not {0}",
-            settings.bind)};
+        return base::Error{
+            base::phrase("invalid bind address \"{0}\": expected a specific IP address of this "
+                         "host, such as 10.0.0.5",
+                         settings.bind)};
     }
     return {};
 }
@@ -87,12 +90,12 @@ base::Status checkLive(const LabSettings& settings) {
 base::Status checkLive(const sim::Script& script) {
     if (!script.entries.empty() || !script.finalAssertions.empty()) {
         return base::Error{
-            base::phrase("a script with times plays in a simulation; in a live lab it may only "
-                         "say how the cluster is made")};
+            base::phrase("a live lab script can contain only setup statements; timed statements "
+                         "and assertions require a simulation")};
     }
     if (script.cluster.nodes > kMaxLiveNodes) {
-        return base::Error{
-            base::phrase("a live lab has at most {0} nodes of its own", kMaxLiveNodes)};
+        return base::Error{base::phrase(
+            "a live lab supports at most {0} nodes, excluding external nodes", kMaxLiveNodes)};
     }
     return {};
 }
@@ -132,7 +135,7 @@ base::Result<LabConfig> parseLabConfig(LabSettings settings) {
         return base::Error{script.error()};
     }
     if ((*script)->cluster.nodes > kMaxLabNodes) {
-        return base::Error{base::phrase("a lab has at most {0} nodes", kMaxLabNodes)};
+        return base::Error{base::phrase("a lab supports at most {0} nodes", kMaxLabNodes)};
     }
     if (settings.live) {
         if (auto status = checkLive(**script); !status) {

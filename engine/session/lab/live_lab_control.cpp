@@ -12,12 +12,12 @@ namespace swimscope::session {
 
 base::Status LiveCluster::checkSupported(const sim::Fault& fault) const {
     if (sim::needsSimulation(fault)) {
-        return base::Error{base::phrase("that can be done in a simulation only")};
+        return base::Error{base::phrase("this action is available only in a simulation")};
     }
     const auto* stutter = std::get_if<sim::Stutter>(&fault);
     if (stutter != nullptr && stutter->host >= 1 && stutter->host <= m_truth.size() &&
         !m_truth.host(stutter->host).running) {
-        return base::Error{base::phrase("{0} does not run", m_truth.host(stutter->host).name)};
+        return base::Error{base::phrase("{0} is not running", m_truth.host(stutter->host).name)};
     }
     return {};
 }
@@ -28,8 +28,8 @@ base::Result<sim::HostId> LiveCluster::addHost(const std::string& name, const st
     const auto labNodes = std::count_if(m_peers.begin(), m_peers.end(),
                                         [](const Peer& peer) { return peer.host != nullptr; });
     if (static_cast<std::size_t>(labNodes) >= m_options.maxNodes) {
-        return base::Error{
-            base::phrase("a live lab has at most {0} nodes of its own", m_options.maxNodes)};
+        return base::Error{base::phrase(
+            "a live lab supports at most {0} nodes, excluding external nodes", m_options.maxNodes)};
     }
     const auto id = static_cast<sim::HostId>(m_peers.size() + 1);
     LiveHostConfig plan;
@@ -193,10 +193,10 @@ base::Status LiveCluster::delayMessage(std::uint64_t serial, base::Duration by) 
 base::Status LiveCluster::makeNotInFlightError(std::uint64_t serial) {
     if (m_network.findMessage(serial) != nullptr) {
         return base::Error{
-            base::phrase("the message has arrived already: real wires are quicker than the "
-                         "picture, so give the links some latency to catch one")};
+            base::phrase("the packet has already been delivered; add link latency to intercept "
+                         "packets in a live lab")};
     }
-    return base::Error{base::phrase("the message is not in the air any more")};
+    return base::Error{base::phrase("the packet is no longer in flight")};
 }
 
 void LiveCluster::schedule(base::Duration delay, std::function<void()> callback) {

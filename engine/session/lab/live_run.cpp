@@ -29,14 +29,12 @@ base::Phrase formatInvitation(const LabJoinInfo& invitation, const std::string& 
                                     : "swimscope-node " + bind + "--join " + address + label;
     if (invitation.openToNetwork) {
         return base::phrase(
-            "Real nodes on real sockets, in real time. Whoever is in this network can join at {0}, "
-            "send messages, and is seen by all, for example: {1}",
+            "Live lab started. Any host on this network can join at {0} and send messages, and is "
+            "visible to all nodes. Example: {1}",
             address, example);
     }
-    return base::phrase(
-        "Real nodes on real sockets, in real time. Other programs join at {0}, "
-        "for example: {1}",
-        address, example);
+    return base::phrase("Live lab started. External nodes can join at {0}. Example: {1}", address,
+                        example);
 }
 
 }  // namespace
@@ -99,15 +97,14 @@ void LiveRun::onNodeEvent(sim::HostId host, apps::AppNode::AnyEvent event) {
 
 void LiveRun::control(swim::CommandId id, const LabCommand& command) {
     if (std::holds_alternative<ResumePlayback>(command)) {
-        return m_listener.reply(id, true, base::phrase("the lab runs, in real time"));
+        return m_listener.reply(id, true, base::phrase("the lab is running in real time"));
     }
     m_listener.reply(
         id, false,
         std::holds_alternative<PausePlayback>(command)
-            ? base::phrase("this lab runs in real time, which cannot be stopped; single nodes "
-                           "can be paused")
-            : base::phrase("this lab runs on real sockets in real time: it cannot be stepped, "
-                           "rewound, sped up, branched, compared or saved; a simulation can"));
+            ? base::phrase("a live lab cannot be paused; pause individual nodes instead")
+            : base::phrase("stepping, rewinding, speed control, branching, comparing and saving "
+                           "are available only in a simulation"));
 }
 
 bool LiveRun::supports(const SessionCommand& command) const {
@@ -119,7 +116,7 @@ bool LiveRun::supports(const SessionCommand& command) const {
 void LiveRun::sendToNode(swim::CommandId id, sim::HostId host, const SessionCommand& command) {
     const sim::HostTruth& truth = m_cluster.truth().host(host);
     if (!truth.running || truth.paused) {
-        return m_listener.reply(id, false, base::phrase("{0} does not run", truth.name));
+        return m_listener.reply(id, false, base::phrase("{0} is not running", truth.name));
     }
     auto request = toNodeCommand(host, command);
     if (!request) {

@@ -42,8 +42,8 @@ Fields describeFields(const wire::Ping& ping) {
 Fields describeFields(const wire::IndirectPing& ping) {
     return {{phrase("sequence number"), verbatim(std::to_string(ping.seqNo))},
             {phrase("node"), verbatim(std::string(ping.node))},
-            {phrase("at"), verbatim(addressText(ping.target, ping.port))},
-            {phrase("wants a nack"), ping.nack ? phrase("yes") : phrase("no")},
+            {phrase("address"), verbatim(addressText(ping.target, ping.port))},
+            {phrase("nack requested"), ping.nack ? phrase("yes") : phrase("no")},
             {phrase("from"), verbatim(std::string(ping.sourceNode))}};
 }
 Fields describeFields(const wire::Ack& ack) {
@@ -69,7 +69,7 @@ Fields describeFields(const wire::Dead& dead) {
 Fields describeFields(const wire::Alive& alive) {
     Fields fields{{phrase("node"), verbatim(std::string(alive.node))},
                   {phrase("incarnation"), verbatim(std::to_string(alive.incarnation))},
-                  {phrase("at"), verbatim(addressText(alive.addr, alive.port))}};
+                  {phrase("address"), verbatim(addressText(alive.addr, alive.port))}};
     if (!alive.meta.empty()) {
         fields.emplace_back(phrase("metadata"), verbatim(payloadText(alive.meta)));
     }
@@ -101,7 +101,7 @@ public:
     }
     void fault(wire::PacketFault fault, const base::LocalizedText& reason,
                base::BytesView) override {
-        append({phrase("unreadable"), {{verbatim(wire::packetFaultName(fault)), reason.phrase()}}});
+        append({phrase("malformed"), {{verbatim(wire::packetFaultName(fault)), reason.phrase()}}});
     }
 
     std::vector<DecodedMessage> parts;
@@ -113,7 +113,7 @@ private:
             append({verbatim(wire::messageTypeName(static_cast<std::uint8_t>(type))),
                     describeFields(*read)});
         } else {
-            append({phrase("unreadable"), {{phrase("why"), read.error().phrase()}}});
+            append({phrase("malformed"), {{phrase("reason"), read.error().phrase()}}});
         }
     }
     void append(DecodedMessage part) {

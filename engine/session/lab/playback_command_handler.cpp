@@ -20,14 +20,14 @@ std::string timeText(base::Instant instant) {
 void PlaybackCommandHandler::operator()(const ResumePlayback&) {
     m_run.cancelTask();
     m_run.setRunning(true);
-    reply(true, base::phrase("the lab runs"));
+    reply(true, base::phrase("playback resumed"));
 }
 
 void PlaybackCommandHandler::operator()(const PausePlayback&) {
     m_run.cancelTask();
     m_run.setRunning(false);
     m_run.m_listener.refresh();
-    reply(true, base::phrase("the lab stands still at {0}", timeText(cluster().now())));
+    reply(true, base::phrase("playback paused at {0}", timeText(cluster().now())));
 }
 
 void PlaybackCommandHandler::operator()(const StepPlayback& step) {
@@ -48,59 +48,59 @@ void PlaybackCommandHandler::operator()(const StepPlayback& step) {
             break;
     }
     m_run.m_task = SimulatedRun::Task{
-        m_id, goal, /*isSeek=*/false, base::phrase("stepped"), sim::kNoBranch, std::nullopt};
+        m_id, goal, /*isSeek=*/false, base::phrase("step completed"), sim::kNoBranch, std::nullopt};
 }
 
 void PlaybackCommandHandler::operator()(const SetSpeed& set) {
     if (!std::isfinite(set.factor) || set.factor < Pacer::kSlowest ||
         set.factor > Pacer::kFastest) {
-        return reply(false, base::phrase("the speed is between 0.1 and 100"));
+        return reply(false, base::phrase("the speed must be between 0.1 and 100"));
     }
     m_run.m_pacer.setSpeed(set.factor, m_run.m_loop.now(), cluster().now());
-    reply(true, base::phrase("the speed is set"));
+    reply(true, base::phrase("speed changed"));
 }
 
 void PlaybackCommandHandler::operator()(const SeekTime& seek) {
     m_run.seekTo(m_id, seek.branch, {std::max(seek.to, base::Instant{})},
-                 base::phrase("at {0}", timeText(seek.to)));
+                 base::phrase("jumped to {0}", timeText(seek.to)));
 }
 
 void PlaybackCommandHandler::operator()(const SeekSteps& seek) {
     m_run.seekTo(m_id, sim::kNoBranch, {base::Instant::max(), seek.steps},
-                 base::phrase("behind {0} events", seek.steps));
+                 base::phrase("jumped to event {0}", seek.steps));
 }
 
 void PlaybackCommandHandler::operator()(const CancelSeek&) {
     m_run.cancelTask();
-    reply(true, base::phrase("nothing is being sought"));
+    reply(true, base::phrase("seek canceled"));
 }
 
 void PlaybackCommandHandler::operator()(const SwitchBranch& to) {
     const auto& branches = timeline().branches();
     if (to.branch < 1 || to.branch > branches.size()) {
-        return reply(false, base::phrase("there is no branch {0}", to.branch));
+        return reply(false, base::phrase("branch {0} does not exist", to.branch));
     }
     const sim::Branch& branch = branches[to.branch - 1];
     m_run.seekTo(m_id, to.branch, sim::RunGoal::at(branch.end),
-                 base::phrase("on the branch {0}", branch.name));
+                 base::phrase("switched to branch \"{0}\"", branch.name));
 }
 
 void PlaybackCommandHandler::operator()(const RenameBranch& rename) {
     const base::Status status = timeline().rename(rename.branch, rename.name);
     m_run.invalidateBranches();
-    reply(status, base::phrase("the branch is called {0}", rename.name));
+    reply(status, base::phrase("branch renamed to \"{0}\"", rename.name));
 }
 
 void PlaybackCommandHandler::operator()(const UndoAction&) {
     m_run.cancelTask();
     m_run.setRunning(false);
-    m_run.startSeekTask(m_id, timeline().undo(), {}, base::phrase("undone"));
+    m_run.startSeekTask(m_id, timeline().undo(), {}, base::phrase("action undone"));
 }
 
 void PlaybackCommandHandler::operator()(const RedoAction&) {
     m_run.cancelTask();
     m_run.setRunning(false);
-    m_run.startSeekTask(m_id, timeline().redo(), {}, base::phrase("done again"));
+    m_run.startSeekTask(m_id, timeline().redo(), {}, base::phrase("action redone"));
 }
 
 void PlaybackCommandHandler::operator()(const SaveRun& save) {
@@ -111,22 +111,22 @@ void PlaybackCommandHandler::operator()(const SaveRun& save) {
     if (save.done) {
         save.done(text);
     }
-    reply(true, base::phrase("the run is saved up to {0}", timeText(cluster().now())));
+    reply(true, base::phrase("run saved up to {0}", timeText(cluster().now())));
 }
 
 void PlaybackCommandHandler::operator()(const CompareWith& compare) {
     reply(m_run.m_background.compare(m_run.m_config.run, compare.options, timeline()),
-          base::phrase("a second run goes beside this one"));
+          base::phrase("comparison started"));
 }
 
 void PlaybackCommandHandler::operator()(const StopComparing&) {
     m_run.m_background.stopComparing();
-    reply(true, base::phrase("nothing is compared"));
+    reply(true, base::phrase("comparison stopped"));
 }
 
 void PlaybackCommandHandler::operator()(const TrackDissemination& follow) {
     m_run.m_background.follow(follow.mark, timeline());
-    reply(true, base::phrase("an update is followed"));
+    reply(true, base::phrase("dissemination tracking started"));
 }
 
 void PlaybackCommandHandler::operator()(const StartBroadcast& start) {
@@ -138,26 +138,26 @@ void PlaybackCommandHandler::operator()(const StartBroadcast& start) {
     if (status) {
         m_run.m_background.follow(timeline().run().log().marks().back(), timeline());
     }
-    reply(status, base::phrase("\"{0}\" is on its way", text));
+    reply(status, base::phrase("started broadcasting \"{0}\"", text));
 }
 
 void PlaybackCommandHandler::operator()(const StopTracking&) {
     m_run.m_background.stopFollowing();
-    reply(true, base::phrase("no update is followed"));
+    reply(true, base::phrase("dissemination tracking stopped"));
 }
 
 void PlaybackCommandHandler::operator()(const StartTrace& trace) {
     if (trace.subject == sim::kNoHost || trace.subject > cluster().size() ||
         trace.to <= trace.from) {
-        return reply(false, base::phrase("there is no such host or no such window"));
+        return reply(false, base::phrase("invalid node or time range"));
     }
     m_run.m_background.startTrace({trace.from, trace.to, trace.subject}, timeline());
-    reply(true, base::phrase("a trace is made"));
+    reply(true, base::phrase("message trace started"));
 }
 
 void PlaybackCommandHandler::operator()(const StopTrace&) {
     m_run.m_background.stopTrace();
-    reply(true, base::phrase("no trace is made"));
+    reply(true, base::phrase("message trace stopped"));
 }
 
 }  // namespace swimscope::session

@@ -66,7 +66,7 @@ void SimulatedRun::sendToNode(swim::CommandId id, sim::HostId host, const Sessio
     for (const std::string& seed : std::get<JoinCommand>(command).seeds) {
         join.seeds.push_back(world().truth().find(seed));
         if (join.seeds.back() == sim::kNoHost) {
-            return m_listener.reply(id, false, base::phrase("there is no node named {0}", seed));
+            return m_listener.reply(id, false, base::phrase("unknown node \"{0}\"", seed));
         }
     }
     const sim::Fault fault(std::move(join));
@@ -118,13 +118,12 @@ void SimulatedRun::finishTask() {
     if (task.hash && *task.hash != hash) {
         m_listener.report(events::SessionNotice{
             events::SessionNotice::Severity::Error,
-            base::phrase("the saved run does not come out as it did: its "
-                         "trace hash was {0} and is {1}",
+            base::phrase("The replay differs from the saved run: expected trace hash {0}, got {1}.",
                          sim::formatHash(*task.hash), sim::formatHash(hash))});
     } else if (task.hash) {
         m_listener.report(
             events::SessionNotice{events::SessionNotice::Severity::Info,
-                                  base::phrase("the saved run came out as it did, trace hash {0}",
+                                  base::phrase("The replay matches the saved run (trace hash {0}).",
                                                sim::formatHash(hash))});
     }
     if (task.id != 0) {
@@ -142,7 +141,7 @@ void SimulatedRun::cancelTask() {
         finishSeek(task);
     }
     if (task.id != 0) {
-        m_listener.reply(task.id, false, base::phrase("given up on the way"));
+        m_listener.reply(task.id, false, base::phrase("canceled before completion"));
     }
 }
 

@@ -58,8 +58,8 @@ std::optional<base::Phrase> makeNote(const base::Endpoint& chosen,
         return std::nullopt;
     }
     return base::phrase(
-        "We listen on every address, and tell peers to dial {0}; an advertise address would choose "
-        "another one ({1}).",
+        "Listening on all interfaces and advertising {0}. Set an advertise address to use a "
+        "different one ({1}).",
         chosen.toString(), alternatives);
 }
 
@@ -67,18 +67,20 @@ std::optional<base::Phrase> makeWarning(const base::IpAddress& ip, bool autoSele
                                         bool listensExternally, bool encrypted) {
     if (!autoSelected && ip.isLoopback() && listensExternally) {
         return base::phrase(
-            "Peers are told to dial {0}, which only programs on this computer can, although we "
-            "listen for others too.",
+            "The advertise address {0} is reachable only from this host, although the local node "
+            "also accepts external connections.",
             ip.toString());
     }
     if (autoSelected && ip.isLoopback()) {
         return base::phrase(
-            "This computer has no network address, so only programs on it can reach us at {0}.",
+            "This host has no network address. The local node at {0} is reachable only from this "
+            "host.",
             ip.toString());
     }
     if (!ip.isLoopback() && !net::isPrivate(ip) && !encrypted) {
         return base::phrase(
-            "{0} is a public address and no gossip key is set: anybody can read along and join.",
+            "{0} is a public address and no gossip key is set. Anyone can read the traffic and "
+            "join the cluster.",
             ip.toString());
     }
     return std::nullopt;

@@ -14,6 +14,12 @@ namespace swimscope::session {
 
 namespace {
 
+/// Minimum rate, in pings per second, at which UDP is retried during the TCP fallback.
+constexpr double kMinUdpRetryRate = 0.2;
+/// Time in which the retries cover every node. It is well below the lifetime of the analyzer's ping
+/// statistics, so a udp-blocked finding stays active during the fallback.
+constexpr double kUdpRetryCycleSeconds = 200;
+
 /// Returns the address at which this host can reach the local node. The advertise address may be
 /// unreachable from here, for example behind NAT.
 std::string localPollAddress(const base::Endpoint& bound, const base::Endpoint& advertised) {
@@ -163,6 +169,7 @@ void ClusterMonitor::setMode(AccessMode mode) {
     const bool wasTcpOnly = m_settings.settings.mode == AccessMode::ObserveTcp;
     m_modeSince = m_loop.now();
     m_settings.settings.mode = mode;
+    m_tcpFallback = false;
     m_lookupEnabled = m_settings.settings.lookUpFailed || mode != AccessMode::ObserveTcp;
     if (mode == AccessMode::Observe && m_hasResponse) {
         startSampling();
@@ -187,25 +194,54 @@ void ClusterMonitor::reportConnectionState() {
         return;
     }
     events::ConnectionState state;
-    state.mode = m_settings.settings.mode;
+    state.mode = m_tcpFallback ? AccessMode::ObserveTcp : m_settings.settings.mode;
     state.since = m_modeSince;
     state.measuredNodes = m_measuring ? static_cast<std::uint32_t>(liveCount()) : 0;
     if (m_measuring) {
         state.text = base::phrase(
-            "We ping {0} members and have them ping each other. Nothing is announced to the "
-            "cluster.",
+            "Measuring connectivity between {0} nodes with direct and indirect probes. Swimscope "
+            "is not a cluster member.",
             state.measuredNodes);
     } else if (state.mode == AccessMode::Observe) {
-        state.text = base::phrase("We read and ping. Nothing is announced to the cluster.");
+        state.text = base::phrase(
+            "Polling member lists and pinging nodes. Swimscope is not a cluster member.");
     } else {
-        state.text = base::phrase("We only read. Nothing is announced to the cluster.");
+        state.text =
+            base::phrase("Polling member lists over TCP. Swimscope is not a cluster member.");
     }
     m_report(std::move(state));
 }
 
 void ClusterMonitor::startSampling() {
-    submitInternal(poller::SampleGossip{});
+    submitInternal(m_sampling.value_or(poller::SampleGossip{}));
     submitInternal(poller::RunReverseProbes{});
+}
+
+/// Stops the reverse probes and reduces the pings to occasional retries.
+void ClusterMonitor::fallBackToTcp() {
+    m_tcpFallback = true;
+    m_modeSince = m_loop.now();
+    submitInternal(poller::RunReverseProbes{base::Duration(-1)});
+    submitInternal(poller::SampleGossip{
+        std::clamp(static_cast<double>(liveCount()) / kUdpRetryCycleSeconds, kMinUdpRetryRate,
+                   poller::PollerOptions().samplesPerSecond)});
+    m_report(events::SessionNotice{
+        events::SessionNotice::Severity::Warning,
+        base::phrase("No node responds over UDP, so Swimscope switched to TCP only. RTT is "
+                     "unavailable. UDP is retried periodically.")});
+    reportConnectionState();
+}
+
+void ClusterMonitor::resumeUdp() {
+    if (!std::exchange(m_tcpFallback, false)) {
+        return;
+    }
+    m_modeSince = m_loop.now();
+    startSampling();
+    m_report(events::SessionNotice{
+        events::SessionNotice::Severity::Info,
+        base::phrase("Nodes respond over UDP again, so Swimscope resumed measuring RTT.")});
+    reportConnectionState();
 }
 
 void ClusterMonitor::attachLocalNode(const std::string& name, const base::Endpoint& bound,
@@ -317,6 +353,11 @@ void ClusterMonitor::submit(poller::PollerCommandId id, poller::PollerCommand co
         m_failedLinkNodes.clear();
         m_idle = false;
         m_idleSuppressed = false;
+        m_sampling.reset();
+    } else if (const auto* sample = std::get_if<poller::SampleGossip>(&command)) {
+        if (!m_tcpFallback) {
+            m_sampling = sample->perSecond < 0 ? std::nullopt : std::optional(*sample);
+        }
     } else if (auto* check = std::get_if<poller::CheckEndpoint>(&command)) {
         m_pendingChecks.insert(id);
         if (check->reverseProbe || m_settings.settings.mode == AccessMode::Join) {
@@ -381,6 +422,8 @@ void ClusterMonitor::onEvent(base::Instant now, poller::PollerEvent event) {
         onNoResponse(silent->address);
     } else if (const auto* progress = std::get_if<poller::PollProgress>(&event)) {
         onProgress(*progress);
+    } else if (m_tcpFallback && m_sampling && pinged != nullptr && pinged->rtt && !pinged->viaTcp) {
+        schedule({}, [](ClusterMonitor& self) { self.resumeUdp(); });
     } else if (const auto* link = std::get_if<poller::LinkProbed>(&event);
                link != nullptr && link->verdict == poller::LinkProbed::Verdict::Unreachable) {
         m_failedLinkNodes.insert({link->from, link->to});
@@ -418,8 +461,9 @@ void ClusterMonitor::switchKey() {
     }
     ++m_keyChanges;
     setSecurity(*std::move(security));
-    m_report(events::SessionNotice{events::SessionNotice::Severity::Warning,
-                                   base::phrase("{0} We go on with that key.", finding.text)});
+    m_report(events::SessionNotice{
+        events::SessionNotice::Severity::Warning,
+        base::phrase("{0} Swimscope has switched to that key.", finding.text)});
     if (m_settings.settings.autoStart) {
         schedule({}, [](ClusterMonitor& self) { self.startPolling(); });
     }
@@ -486,8 +530,8 @@ void ClusterMonitor::onResponse(const poller::MemberView& view) {
     if (view.tcpOnly && !std::exchange(m_tcpOnly, true)) {
         m_report(events::SessionNotice{
             events::SessionNotice::Severity::Info,
-            base::phrase("This cluster speaks over TCP only, as Loki, Mimir, Tempo and Cortex "
-                         "do: pings and links are not measured.")});
+            base::phrase("This cluster uses only TCP, like Loki, Mimir, Tempo and Cortex. Pings "
+                         "and connectivity measurements are unavailable.")});
     }
     const bool first = !std::exchange(m_hasResponse, true);
     if (first && m_settings.settings.mode == AccessMode::Observe && m_settings.settings.autoStart) {
@@ -528,11 +572,10 @@ void ClusterMonitor::onProgress(const poller::PollProgress& progress) {
             (m_analyzer.status().members.size() > poller::kMaxHosts ? "+" : "");
         m_report(events::SessionNotice{
             events::SessionNotice::Severity::Warning,
-            base::phrase(
-                "{0} members outside of the seeds' networks were not asked, because "
-                "tables can send us to anybody. \"sweep everywhere\" in the console asks them, "
-                "and so does swimscope-node sweep --everywhere.",
-                count)});
+            base::phrase("Skipped {0} nodes outside the seeds' subnets, because a member list can "
+                         "contain arbitrary addresses. To poll them, run \"poll --any-subnet\" in "
+                         "the console or \"swimscope-node status --any-subnet\".",
+                         count)});
     }
     if (progress.answered > 0 || !m_settings.settings.autoStart || !m_localNodeAddress.empty()) {
         return;
@@ -562,9 +605,10 @@ base::Phrase ClusterMonitor::enableAddressLookup() {
     m_lookupEnabled = true;
     lookUpAddresses();
     return m_addressLookup.count() == 0
-               ? base::phrase("nobody is gone whose address is not known")
-               : base::counted(m_addressLookup.count(), "agents are asked where {0} member is",
-                               "agents are asked where {0} members are");
+               ? base::phrase("No failed node has an unknown address")
+               : base::counted(m_addressLookup.count(),
+                               "Querying agents for the address of {0} node",
+                               "Querying agents for the addresses of {0} nodes");
 }
 
 void ClusterMonitor::lookUpAddresses() {
@@ -599,6 +643,9 @@ void ClusterMonitor::tick() {
         restartPolling();
     }
     updateSelfAddress();
+    if (m_sampling && !m_tcpFallback && m_analyzer.isUdpUnavailable()) {
+        fallBackToTcp();
+    }
     if (m_lookupEnabled) {
         lookUpAddresses();
     }

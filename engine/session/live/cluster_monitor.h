@@ -97,6 +97,8 @@ private:
     void restartPolling();
     void startPolling();
     void startSampling();
+    void fallBackToTcp();
+    void resumeUdp();
     void drain(base::Instant now);
     void onEvent(base::Instant now, poller::PollerEvent event);
     void onEndpointChecked(const poller::EndpointChecked& checked);
@@ -146,6 +148,10 @@ private:
     /// Last reported number of members skipped because they are outside the seeds' networks.
     std::size_t m_skippedCount = 0;
     bool m_tcpOnly = false;
+    /// The requested gossip sampling, if any. During the TCP fallback, the actual rate is lower.
+    std::optional<poller::SampleGossip> m_sampling;
+    /// True while Observe mode has fallen back to TCP only because no node acks UDP pings.
+    bool m_tcpFallback = false;
     std::optional<base::Instant> m_lastMeasurement;
     /// ID of the last connectivity measurement, and whether it is still running.
     poller::PollerCommandId m_measurementId = 0;

@@ -30,8 +30,7 @@ base::Phrase summarizeMembers(const std::vector<swim::Member>& members) {
             states = states.empty() ? item : base::phrase("{0}, {1}", states, item);
         }
     }
-    return base::plural(members.size(), "{0} member: {1}", "{0} members: {1}", members.size(),
-                        states);
+    return base::plural(members.size(), "{0} node: {1}", "{0} nodes: {1}", members.size(), states);
 }
 
 /// Returns true if the command requires the local node, which exists only in Join mode.
@@ -56,8 +55,8 @@ bool needsNode(const SessionCommand& command) {
 
 void CommandRunner::run(SessionCommand command) {
     if (!m_engine.m_controller && needsNode(command)) {
-        return reply(false, base::phrase("only a member can do that: join the cluster first, "
-                                         "with \"contact join\""));
+        return reply(false,
+                     base::phrase("This command requires Join mode. Run \"mode join\" first."));
     }
     std::visit(*this, command);
 }
@@ -67,10 +66,10 @@ void CommandRunner::operator()(const SetModeCommand& set) {
         return m_engine.setMode(m_id, *set.mode);
     }
     const events::ConnectionState& now = m_engine.m_connection;
-    reply(true,
-          base::phrase("{0}, {1} for {2}. {3}", base::verbatim(events::accessModeName(now.mode)),
-                       base::verbatim(events::connectionStateName(now.kind)),
-                       base::formatDuration(m_engine.m_loop.now() - now.since), now.text));
+    reply(true, base::phrase("Mode: {0}. State: {1} for {2}. {3}",
+                             base::verbatim(events::accessModeName(now.mode)),
+                             base::verbatim(events::connectionStateName(now.kind)),
+                             base::formatDuration(m_engine.m_loop.now() - now.since), now.text));
 }
 
 void CommandRunner::operator()(const JoinCommand& join) {
@@ -84,11 +83,11 @@ void CommandRunner::operator()(const JoinCommand& join) {
 
 void CommandRunner::operator()(const LeaveCommand&) {
     if (!m_engine.m_controller) {
-        reply(true, base::phrase("there is nothing to leave: nobody was told of us"));
+        reply(true, base::phrase("Nothing to leave: Swimscope has not joined the cluster"));
     } else if (controller().hasLeft()) {
-        reply(false, base::phrase("we have already left"));
+        reply(false, base::phrase("The local node has already left"));
     } else if (controller().isLeaving()) {
-        reply(false, base::phrase("we are already leaving"));
+        reply(false, base::phrase("The local node is already leaving"));
     } else {
         m_engine.beginLeave(m_id);
     }
@@ -226,14 +225,14 @@ void CommandRunner::sendBroadcastOverTcp(swim::Broadcast broadcast,
         }
     }
     if (livePeers.empty() || broadcast.relayedBy != swim::Broadcast::RelayedBy::All) {
-        return reply(false, base::phrase("not sent: UDP is closed between this computer and the "
-                                         "cluster, and gossip would reach nobody. A message to "
-                                         "one member goes over TCP and arrives."));
+        return reply(false,
+                     base::phrase("Cannot broadcast: UDP is blocked between this host and the "
+                                  "cluster. Send the message to a single node over TCP instead."));
     }
     const std::string& first = livePeers[randomSeed() % livePeers.size()];
     reportProgress(
-        base::phrase("UDP is closed between this computer and the cluster: {0} is told over TCP, "
-                     "and passes it on",
+        base::phrase("UDP is blocked between this host and the cluster. Sending over TCP to {0}, "
+                     "which will relay the broadcast.",
                      first));
     sendToNode(swim::SendReliable{first, std::move(broadcast.bytes)});
 }
@@ -305,8 +304,10 @@ void CommandRunner::operator()(const SetTagsCommand& set) {
     apps::Tags tags = app().tags();
     for (const auto& [key, value] : set.tags) {
         if (value.empty() && key == apps::kSwimscopeTag && !tags.contains(key)) {
-            return reply(false, base::phrase("Cannot remove the swimscope tag. Run meta TEXT to "
-                                             "replace the whole metadata."));
+            return reply(
+                false,
+                base::phrase(
+                    "Cannot remove the swimscope tag. Run \"meta TEXT\" to replace all metadata."));
         }
         if (value.empty()) {
             tags.erase(key);
@@ -342,9 +343,9 @@ void CommandRunner::operator()(const HealthCommand&) {
     events::NodeMetrics metrics = m_engine.collectMetrics();
     metrics.id = m_id;
     m_engine.report(metrics);
-    reply(true, score == 0 ? base::phrase("health score 0 (healthy)")
-                           : base::phrase("health score {0} of {1} (this node misses answers and "
-                                          "waits longer for them)",
+    reply(true, score == 0 ? base::phrase("Health score: 0 (healthy)")
+                           : base::phrase("Health score: {0} of {1} (degraded: the local node is "
+                                          "missing acks and has increased its timeouts)",
                                           score, maxScore));
 }
 
@@ -373,29 +374,29 @@ void CommandRunner::listKeys() {
     const wire::Security& security = std::as_const(controller()).host().appNode().node().security();
     const std::size_t count = security.keyring.keys().size();
     if (count == 0) {
-        reply(true, base::phrase("no keys are installed, traffic is not encrypted"));
+        reply(true, base::phrase("No keys installed. Traffic is not encrypted."));
     } else {
-        reply(true, base::counted(count, "{0} key is installed, the first encrypts",
-                                  "{0} keys are installed, the first encrypts"));
+        reply(true, base::counted(count, "{0} key installed. The first key is the primary key.",
+                                  "{0} keys installed. The first key is the primary key."));
     }
 }
 
 void CommandRunner::operator()(const KillNodeCommand& kill) {
     if (!m_engine.m_demo) {
-        reply(false, base::phrase("there is no demo in this session"));
+        reply(false, base::phrase("This session has no demo cluster"));
         return;
     }
     reply(m_engine.m_demo->kill(kill.node),
-          base::phrase("{0} is down, without a word to the others", kill.node));
+          base::phrase("Killed {0} without a graceful leave", kill.node));
 }
 
 void CommandRunner::operator()(const RestartNodeCommand& restart) {
     if (!m_engine.m_demo) {
-        reply(false, base::phrase("there is no demo in this session"));
+        reply(false, base::phrase("This session has no demo cluster"));
         return;
     }
     reply(m_engine.m_demo->restart(restart.node),
-          base::phrase("{0} is up again under the same address", restart.node));
+          base::phrase("Restarted {0} at the same address", restart.node));
 }
 
 void CommandRunner::operator()(const AcknowledgeCommand& command) {
@@ -420,11 +421,12 @@ void CommandRunner::operator()(const ConnectivityCommand& measure) {
     const std::size_t members = m_engine.m_monitor->liveCount();
     const bool isTcpOnly = m_engine.m_settings.settings.mode == AccessMode::ObserveTcp;
     if (isTcpOnly && !m_engine.m_once.measurementConfirmed && members > 1) {
-        return reply(false,
-                     base::phrase("at Peek we only read, and this sends {0} datagrams to {1} "
-                                  "members, who then ping each other; \"links --yes\" goes on, and "
-                                  "after \"contact tap\" nobody asks",
-                                  events::connectivityPacketCount(members), members));
+        return reply(
+            false,
+            base::phrase("Measuring connectivity sends {0} UDP packets to {1} nodes, which then "
+                         "ping each other. In Observe (TCP only) mode, run \"connectivity --yes\" "
+                         "to confirm, or run \"mode observe\" to skip this confirmation.",
+                         events::connectivityPacketCount(members), members));
     }
     m_engine.m_monitor->submit(m_id, poller::MeasureConnectivity{});
 }

@@ -38,7 +38,8 @@ DemoCluster::DemoCluster(net::Loop& loop, const LiveSettings& settings, OnChange
 
 base::Status DemoCluster::startNodes() {
     if (const base::Status status = m_cluster.bind(); !status) {
-        return base::Error{base::phrase("the demo could not start: {0}", status.error().phrase())};
+        return base::Error{
+            base::phrase("Cannot start the demo cluster: {0}", status.error().phrase())};
     }
     m_cluster.start();
     // Wait until all nodes have joined. If nodes joined after the first poll, the diagnosis would
@@ -62,7 +63,7 @@ void DemoCluster::report(sim::HostId id) {
 base::Result<sim::HostId> DemoCluster::find(const std::string& name) const {
     const sim::HostId id = m_cluster.truth().find(name);
     if (id == sim::kNoHost || m_cluster.ownHost(id) == nullptr) {
-        return base::Error{base::phrase("the demo has no node {0}", name)};
+        return base::Error{base::phrase("The demo cluster has no node named {0}", name)};
     }
     return id;
 }
@@ -73,7 +74,7 @@ base::Status DemoCluster::kill(const std::string& name) {
         return base::Error{id.error()};
     }
     if (!m_cluster.truth().host(*id).running) {
-        return base::Error{base::phrase("{0} is already down", name)};
+        return base::Error{base::phrase("{0} is not running", name)};
     }
     base::Status status = m_cluster.applyAction(sim::Fault(sim::Kill{*id}));
     report(*id);
@@ -86,7 +87,7 @@ base::Status DemoCluster::restart(const std::string& name) {
         return base::Error{id.error()};
     }
     if (m_cluster.truth().host(*id).running) {
-        return base::Error{base::phrase("{0} is running", name)};
+        return base::Error{base::phrase("{0} is already running", name)};
     }
     base::Status status = m_cluster.applyAction(sim::Fault(sim::Restart{*id}));
     report(*id);

@@ -25,15 +25,14 @@ constexpr std::uint32_t kSilencePingCount = 3;
 std::optional<base::Phrase> findJoinBarrier(const poller::MemberView& view) {
     if (view.tcpOnly) {
         return base::phrase(
-            "This cluster speaks over TCP only, as Loki, Mimir, Tempo and Cortex do: it can be "
-            "read and not joined, for its members take no datagrams.");
+            "Cannot join: this cluster uses only TCP, like Loki, Mimir, Tempo and Cortex, and its "
+            "nodes do not accept UDP packets. Use Observe mode.");
     }
     const auto barrier = diagnosis::serverOnlyReason(view.rows);
-    return barrier
-               ? std::optional(base::phrase("{0} We read without joining; joining once more asks "
-                                            "them all the same.",
-                                            *barrier))
-               : std::nullopt;
+    return barrier ? std::optional(base::phrase(
+                         "{0} Swimscope is observing instead. Select Join again to try anyway.",
+                         *barrier))
+                   : std::nullopt;
 }
 
 bool isLocalAddress(const std::vector<base::IpAddress>& interfaces, const base::IpAddress& ip) {
@@ -175,10 +174,10 @@ void JoinController::handleView(const poller::MemberView& view) {
         m_staleEntry = entry->identity->address();
     }
     if (m_pendingJoin && !m_pendingJoin->allowsMerge && isForeignCluster(view)) {
-        return failPendingJoin(base::phrase(
-            "{0} is in another cluster, which knows nobody of ours, and joining would make one of "
-            "the two. If that is what you want: join --merge {0}",
-            view.address.toString()));
+        return failPendingJoin(
+            base::phrase("{0} belongs to a different cluster, and joining it would merge the two "
+                         "clusters. To merge them, run \"join --merge {0}\".",
+                         view.address.toString()));
     }
     if (m_pendingJoin && !m_pendingJoin->allowsMerge && !m_settings.settings.allowServerTags &&
         containsAddress(m_pendingJoin->seeds, view.address)) {
@@ -244,12 +243,12 @@ bool JoinController::detectApp(const poller::MemberView& view) {
             reportNotice(
                 SessionNotice::Severity::Warning,
                 m_detectedApp == "serf"
-                    ? base::phrase("The cluster speaks Serf, and we were told to speak plain "
-                                   "memberlist: neither side understands the other's "
-                                   "messages. The dialect \"auto\" speaks what they speak.")
-                    : base::phrase("The cluster speaks plain memberlist, and we were told to "
-                                   "speak Serf: neither side understands the other's "
-                                   "messages. The dialect \"auto\" speaks what they speak."));
+                    ? base::phrase("The cluster uses Serf, but the local node is configured for "
+                                   "plain memberlist, so their messages are incompatible. Set the "
+                                   "application to \"auto\" to match the cluster.")
+                    : base::phrase("The cluster uses plain memberlist, but the local node is "
+                                   "configured for Serf, so their messages are incompatible. Set "
+                                   "the application to \"auto\" to match the cluster."));
         }
         if (!addressChanged) {
             if (!m_announced && m_inbound != InboundCheck::Barred) {
@@ -432,8 +431,9 @@ void JoinController::joinThrough(swim::CommandId id, std::vector<std::string> se
 
 void JoinController::resumePendingJoin(const std::optional<base::Endpoint>& owner) {
     if (m_pendingJoin && owner) {
-        failPendingJoin(base::phrase("the name {0} is taken by {1}: join under another name",
-                                     m_settings.settings.name, owner->toString()));
+        failPendingJoin(
+            base::phrase("The name {0} is in use by the node at {1}. Join with a different name.",
+                         m_settings.settings.name, owner->toString()));
     } else if (m_pendingJoin && m_nameCheck.blocksJoin()) {
         if (m_loop.now() >= m_pendingJoin->deadline) {
             failPendingJoin(*m_nameCheck.refusal(base::Instant::max()));
@@ -487,8 +487,8 @@ bool JoinController::wouldMerge() {
     }
     m_mergeBlocked = true;
     m_refusal = base::phrase(
-        "These seeds are of several clusters that know nothing of each other, and joining would "
-        "make one of them. Join through the seeds of one; joining once more merges them.");
+        "The seeds belong to different clusters, and joining would merge them. Use the seeds of "
+        "only one cluster, or select Join again to merge the clusters.");
     m_inbound = InboundCheck::Barred;
     return true;
 }
@@ -594,9 +594,10 @@ void JoinController::finishLeave(swim::CommandResult result) {
         result.text =
             !isOnline()
                 ? base::phrase(
-                      "This computer has no network, so nobody was told that we leave: the "
-                      "others see us fail.")
-                : base::phrase("Nobody answered our goodbye, so the others may see us fail.");
+                      "Cannot send the leave message: this host has no network connection. Peers "
+                      "will mark the local node as dead.")
+                : base::phrase(
+                      "No peer acknowledged the leave. Peers may mark the local node as dead.");
     }
     m_hooks.onEvent(m_loop.now(), swim::Event(std::move(result)));
 }
@@ -628,8 +629,9 @@ void JoinController::onSeedsDiagnosed(const diagnosis::EndpointDiagnoses& findin
                 m_earliestJoin = m_loop.now() + kPreJoinPollTimeout;
                 m_needsPoll = true;
             }
-            return reportNotice(SessionNotice::Severity::Warning,
-                                base::phrase("{0} We go on with that key.", finding.text));
+            return reportNotice(
+                SessionNotice::Severity::Warning,
+                base::phrase("{0} Swimscope has switched to that key.", finding.text));
         }
     }
     if (!m_announced) {
@@ -643,8 +645,8 @@ void JoinController::onSeedsDiagnosed(const diagnosis::EndpointDiagnoses& findin
     const bool explained = worst != nullptr && !worst->healthy();
     base::LocalizedText text =
         explained
-            ? base::phrase("Still alone, and asking again: {0} {1}", worst->text, worst->advice)
-            : base::phrase("Still alone, and asking again: {0}.", m_seedFailure.reason.phrase());
+            ? base::phrase("Join failed and will be retried. {0} {1}", worst->text, worst->advice)
+            : base::phrase("{0}. Retrying.", m_seedFailure.reason.phrase());
     if (text == m_seedFailure.lastNotice) {
         return;
     }
@@ -793,11 +795,10 @@ void JoinController::tick(const diagnosis::ClusterStatus& status) {
     if (m_move == MovePhase::None && inputs.conflictAddress &&
         isAlternateLocalAddress(*inputs.conflictAddress)) {
         m_listedAddress = inputs.conflictAddress;
-        reportNotice(
-            SessionNotice::Severity::Info,
-            base::phrase("Members know us at {0}, another address of this computer: we go on "
-                         "under that one.",
-                         m_listedAddress->toString()));
+        reportNotice(SessionNotice::Severity::Info,
+                     base::phrase("Peers list the local node at {0}, another address of this host. "
+                                  "Switching to that address.",
+                                  m_listedAddress->toString()));
         return restartNode(m_settings.listen);
     }
     if (!m_announced && m_nameCheck.isTakenAt({m_address.address.ip, m_bound.port})) {
@@ -928,10 +929,9 @@ void JoinController::resetIfIsolated(const JoinInputs& inputs) {
         m_inbound = pollsSucceed ? InboundCheck::Unknown : InboundCheck::Passed;
     }
     m_lastReceived = m_loop.now();
-    reportNotice(
-        SessionNotice::Severity::Info,
-        base::phrase("We hear nobody any more: we join anew, and accuse nobody when we are "
-                     "back."));
+    reportNotice(SessionNotice::Severity::Info,
+                 base::phrase("No traffic received from any peer. Restarting the local node so "
+                              "that it does not spread false suspicions when it rejoins."));
     restartNode(m_settings.listen);
 }
 
@@ -961,11 +961,10 @@ void JoinController::reviveStaleEntry() {
     m_move = MovePhase::Reviving;
     m_moveStart = m_loop.now();
     m_address.address = *m_staleEntry;
-    reportNotice(
-        SessionNotice::Severity::Info,
-        base::phrase("Nobody heard the goodbye of our last node at {0}: we say it first, and "
-                     "then join.",
-                     m_staleEntry->toString()));
+    reportNotice(SessionNotice::Severity::Info,
+                 base::phrase("The leave of the previous local node at {0} was not acknowledged. "
+                              "Resending it before joining.",
+                              m_staleEntry->toString()));
     restartNode(m_settings.listen);
 }
 
@@ -996,8 +995,8 @@ void JoinController::handleAddressChange(bool hasLivePeers) {
         m_move = MovePhase::Reviving;
         m_moveStart = m_loop.now();
         reportNotice(SessionNotice::Severity::Info,
-                     base::phrase("This computer has moved from {0} to {1}: we leave under the old "
-                                  "address and join under the new one.",
+                     base::phrase("The address of this host changed from {0} to {1}. Leaving with "
+                                  "the old address and rejoining with the new one.",
                                   m_address.address.toString(), now.address.toString()));
         join();
     } else {

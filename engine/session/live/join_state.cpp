@@ -70,53 +70,59 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now, const JoinI
 base::Phrase JoinStateTracker::describe(Kind kind, const JoinInputs& inputs) const {
     switch (kind) {
         case Kind::Connecting:
-            return base::phrase("No member has answered yet. They are asked again and again.");
+            return base::phrase("No node has responded yet. Retrying.");
         case Kind::Joining:
             if (inputs.checkingInbound) {
-                return base::phrase(
-                    "Members answer, and are asked to ping this computer before we join.");
+                return base::phrase("Checking that nodes can ping this host before joining.");
             }
             if (inputs.unrefutable) {
                 return base::phrase(
-                    "We were accused at the highest incarnation there is, which nobody can refute. "
-                    "We are in again once the others have forgotten us, which takes about a "
-                    "minute; under another name we are in at once.");
+                    "The local node was suspected at the maximum incarnation, which cannot be "
+                    "refuted. It will rejoin after peers reap its entry (about a minute). Use a "
+                    "different name to join immediately.");
             }
             if (inputs.markedDeadBy > 0 && !inputs.conflictAddress) {
                 return base::phrase(
-                    "{0} of {1} members hold us dead. We are in again once they have heard that we "
-                    "live, or have forgotten us, which takes about a minute.",
+                    "The local node is marked dead by {0} of {1} nodes. It will rejoin when they "
+                    "receive its alive message or reap its entry (about a minute).",
                     inputs.markedDeadBy, inputs.observers);
             }
             return inputs.conflictAddress
                        ? base::phrase(
-                             "Members still hold our name for {0}. They forget it about "
-                             "a minute after it has gone there, and then we are in.",
+                             "Peers still list the local node's name at {0}. The join will "
+                             "complete when they reap that entry, about a minute after the node at "
+                             "that address stops.",
                              inputs.conflictAddress->toString())
-                       : base::phrase("Members answer. Nobody lists us yet.");
+                       : base::phrase("Waiting for peers to list the local node.");
         case Kind::Joined:
             if (inputs.refusal && inputs.livePeers == 0) {
-                return base::phrase("{0} of {1} members list us as alive, and we take in none: {2}",
-                                    inputs.listedBy, inputs.observers, *inputs.refusal);
+                return base::phrase(
+                    "{0} of {1} nodes list the local node as alive, but the local node rejects all "
+                    "of them. {2}",
+                    inputs.listedBy, inputs.observers, *inputs.refusal);
             }
             return inputs.observers == 0
-                       ? base::phrase("We are a member. Whether others list us is not measured.")
-                       : base::phrase("{0} of {1} list us as alive.", inputs.listedBy,
-                                      base::counted(inputs.observers, "{0} member that was read",
-                                                    "{0} members that were read"));
+                       ? base::phrase(
+                             "The local node has joined. No peer's member list is available to "
+                             "confirm this.")
+                       : base::phrase("The local node is listed as alive by {0} of {1}.",
+                                      inputs.listedBy,
+                                      base::counted(inputs.observers, "{0} polled node",
+                                                    "{0} polled nodes"));
         case Kind::Refused:
             if (inputs.inboundBlocked) {
                 return base::phrase(
-                    "Members cannot ping this computer by UDP and would accuse us all the time, so "
-                    "we only read. We join by ourselves once they can; joining once more joins all "
-                    "the same.");
+                    "Nodes cannot ping this host over UDP and would repeatedly suspect the local "
+                    "node. Swimscope is observing and will join when inbound UDP works. Select "
+                    "Join again to join anyway.");
             }
             if (inputs.refusal) {
                 return *inputs.refusal;
             }
             if (inputs.conflictAddress) {
-                return base::phrase("The name {0} is taken by {1}. Join under another name.",
-                                    inputs.name, inputs.conflictAddress->toString());
+                return base::phrase(
+                    "The name {0} is in use by the node at {1}. Join with a different name.",
+                    inputs.name, inputs.conflictAddress->toString());
             }
             if (inputs.product == "Consul") {
                 return base::phrase(
@@ -125,40 +131,45 @@ base::Phrase JoinStateTracker::describe(Kind kind, const JoinInputs& inputs) con
             }
             if (inputs.product == "Nomad") {
                 return base::phrase(
-                    "Members answer, and none lists us: {0} takes in only its own servers and "
-                    "agents. Read this cluster without joining it.",
+                    "Nodes respond, but none lists the local node. {0} admits only its own servers "
+                    "and agents. Use Observe mode.",
                     inputs.product);
             }
             return base::phrase(
-                "Members answer, and none lists us: an allow list, another protocol version or a "
-                "rule of theirs keeps us out. Read this cluster without joining it.");
+                "Nodes respond, but none lists the local node. An allowlist, a protocol version "
+                "mismatch or an application rule is blocking the join. Use Observe mode.");
         case Kind::Alone:
             if (inputs.onlyColocatedPeers) {
                 return base::phrase(
-                    "Nobody beyond this computer is alive for us. The seeds and the last known "
-                    "members are asked again until one answers.");
+                    "The local node has no live peers outside this host. Retrying the seeds and "
+                    "the last known nodes.");
             }
-            return inputs.hasSeeds
-                       ? base::phrase(
-                             "Nobody else is alive for us. The seeds and the last known "
-                             "members are asked again until one answers.")
-                       : base::phrase("Nobody else is here. Others join at {0}.", inputs.address);
+            return inputs.hasSeeds ? base::phrase(
+                                         "The local node has no live peers. Retrying the seeds and "
+                                         "the last known nodes.")
+                                   : base::phrase(
+                                         "The local node is the only cluster member. Other nodes "
+                                         "can join at {0}.",
+                                         inputs.address);
         case Kind::Offline:
             return base::phrase(
-                "This computer has no network. We join again by ourselves when it has one.");
+                "This host has no network connection. The local node will rejoin when the network "
+                "is restored.");
         case Kind::Leaving:
-            return base::phrase("The others are told that we go.");
+            return base::phrase("Sending the leave message to peers.");
         case Kind::Left:
-            return m_isOutside ? base::phrase("We were no member, so there was nobody to tell.")
+            return m_isOutside
+                       ? base::phrase(
+                             "No leave message was needed because the local node had not joined.")
                    : inputs.leaveUnacked
                        ? base::phrase(
-                             "Nobody has answered our goodbye: the others may see us "
-                             "fail.")
-                       : base::phrase("The others know that we have left.");
+                             "No peer acknowledged the leave. Peers may mark the local node as "
+                             "dead.")
+                       : base::phrase("The local node left the cluster gracefully.");
         case Kind::Observing:
             break;
     }
-    return base::phrase("Nothing is announced to the cluster.");
+    return base::phrase("Swimscope is not a cluster member.");
 }
 
 }  // namespace swimscope::session

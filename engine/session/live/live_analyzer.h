@@ -42,6 +42,7 @@ public:
     void setLocalNode(std::string name) { m_analyzer.setLocalName(std::move(name)); }
     void removeLocalNode(std::string_view address) { m_analyzer.handleLocalLeave(address); }
     void setUdpReachable(bool reachable) { m_analyzer.setInboundUdpReachable(reachable); }
+    bool isUdpUnavailable() const { return m_analyzer.isUdpUnavailable(); }
     void setLocalAddresses(const std::vector<base::IpAddress>& addresses) {
         m_analyzer.addLocalAddresses(addresses);
     }

@@ -227,28 +227,30 @@ void LiveEngine::setMode(swim::CommandId id, AccessMode mode) {
     m_modeAfterRetry.reset();
     if (m_pendingMode) {
         m_pendingMode = mode;
-        return reply(id, true, base::phrase("we leave first; that holds as soon as we have"));
+        return reply(id, true, base::phrase("The mode will change after the local node has left"));
     }
     if (m_controller && m_controller->isLeaving()) {
-        return reply(id, false, base::phrase("we are already leaving"));
+        return reply(id, false, base::phrase("The local node is already leaving"));
     }
     if (m_controller && m_controller->hasLeft()) {
-        return reply(id, false,
-                     base::phrase("we have left, and this session has ended with that: connect "
-                                  "anew. To leave and go on reading, say \"contact peek\"."));
+        return reply(
+            id, false,
+            base::phrase(
+                "The session ended when the local node left. Reconnect to continue. To leave "
+                "without ending the session, use \"mode observe-tcp\" instead of \"leave\"."));
     }
     if (mode == before && m_controller) {
         m_controller->forceJoin();
-        return reply(id, true, base::phrase("the seeds are asked once more"));
+        return reply(id, true, base::phrase("Retrying the join through the seeds"));
     }
     if (mode == before) {
-        return reply(id, true, base::phrase("that is the contact level already"));
+        return reply(id, true, base::phrase("This mode is already active"));
     }
     if (mode == AccessMode::Join) {
         const base::Status status =
             enterJoinMode(findNameOwner(m_settings.settings.name, m_monitor->analyzer().status()));
         return reply(id, static_cast<bool>(status),
-                     status ? base::phrase("we join the cluster") : status.error().phrase());
+                     status ? base::phrase("Joining the cluster") : status.error().phrase());
     }
     if (before == AccessMode::Join) {
         return leaveAndSwitchMode(mode, id);
@@ -256,7 +258,7 @@ void LiveEngine::setMode(swim::CommandId id, AccessMode mode) {
     m_settings.settings.mode = mode;
     m_monitor->setMode(mode);
     reportObserving();
-    reply(id, true, base::phrase("nothing is announced to the cluster"));
+    reply(id, true, base::phrase("Observing the cluster without joining"));
 }
 
 base::Status LiveEngine::enterJoinMode(const std::optional<base::Endpoint>& owner) {
@@ -274,7 +276,7 @@ base::Status LiveEngine::enterJoinMode(const std::optional<base::Endpoint>& owne
         m_settings.settings.mode = before;
         report(events::SessionNotice{
             events::SessionNotice::Severity::Error,
-            base::phrase("We have not joined, and only read: {0}.", status.error())});
+            base::phrase("Cannot join, observing instead: {0}", status.error())});
         return status;
     }
     m_pendingLeave.reset();
@@ -308,13 +310,15 @@ std::string LiveEngine::findFreeName() const {
 base::Status LiveEngine::pickFreeName(const base::Endpoint& owner) {
     std::string& name = m_settings.settings.name;
     if (!m_settings.hasDefaultName) {
-        return base::Error{base::phrase("the name {0} is taken by {1}: join under another name",
-                                        name, owner.toString())};
+        return base::Error{
+            base::phrase("The name {0} is in use by the node at {1}. Join with a different name.",
+                         name, owner.toString())};
     }
     const std::string free = findFreeName();
-    report(events::SessionNotice{events::SessionNotice::Severity::Info,
-                                 base::phrase("The name {0} is taken by {1}, so we join as {2}.",
-                                              name, owner.toString(), free)});
+    report(events::SessionNotice{
+        events::SessionNotice::Severity::Info,
+        base::phrase("The name {0} is in use by the node at {1}. Joining as {2} instead.", name,
+                     owner.toString(), free)});
     name = free;
     return {};
 }
@@ -397,10 +401,9 @@ void LiveEngine::retryUnackedLeave() {
         m_pendingLeave.reset();
         return;
     }
-    report(events::SessionNotice{
-        events::SessionNotice::Severity::Info,
-        base::phrase("Nobody heard our goodbye, and the others miss us: we join "
-                     "for a moment and say it again.")});
+    report(events::SessionNotice{events::SessionNotice::Severity::Info,
+                                 base::phrase("Peers did not receive the leave and still list the "
+                                              "local node. Rejoining briefly to resend it.")});
     const AccessMode mode = m_settings.settings.mode;
     if (enterJoinMode(std::nullopt)) {
         m_modeAfterRetry = mode;
@@ -430,7 +433,8 @@ void LiveEngine::finishModeChange() {
 void LiveEngine::onLocalNodeLost(const base::LocalizedText& reason) {
     report(events::SessionNotice{
         events::SessionNotice::Severity::Error,
-        base::phrase("We are no longer a member, and only read: {0}.", reason.phrase())});
+        base::phrase("The local node stopped, and Swimscope switched to Observe mode: {0}",
+                     reason.phrase())});
     m_pendingMode = AccessMode::Observe;
     finishModeChange();
 }
@@ -636,9 +640,9 @@ void LiveEngine::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent event) {
 void LiveEngine::onLeft(const swim::CommandResult& result) {
     if (!m_pendingMode && !m_ended) {
         m_ended = true;
-        const base::LocalizedText done = m_controller->isOutside()
-                                             ? base::phrase("Ended; no cluster had taken us in.")
-                                             : base::phrase("Left the cluster.");
+        const base::LocalizedText done =
+            m_controller->isOutside() ? base::phrase("Session ended without joining a cluster.")
+                                      : base::phrase("Left the cluster.");
         report(events::SessionEnded{result.ok ? done : result.text});
     }
     // Defer this, because it runs inside a callback of the local node.

@@ -48,7 +48,7 @@ base::Status LocalNodeHost::startFallbackResponder() {
     } catch (const std::runtime_error& error) {
         if (!std::exchange(m_fallbackFailed, true)) {
             return base::Error{
-                base::phrase("Cannot start the thread that answers pings under load: {0}",
+                base::phrase("Cannot start the thread that responds to pings under load: {0}",
                              std::string(error.what()))};
         }
     }
@@ -142,10 +142,10 @@ void LocalNodeHost::handleSeedResult(const swim::CommandResult& result) {
         return;
     }
     m_callbacks.onSeedResult(
-        /*problem=*/true,
-        onlySelf ? base::LocalizedText(base::phrase("no seed could be joined: {0}",
-                                                    base::phrase("it is our own address")))
-                 : result.text);
+        /*problem=*/true, onlySelf ? base::LocalizedText(base::phrase(
+                                         "Cannot join any seed: {0}",
+                                         base::phrase("the address belongs to the local node")))
+                                   : result.text);
     m_loop.after(m_seeds.nextDelay(), [weak = std::weak_ptr<LocalNodeHost*>(m_self)] {
         if (const auto alive = weak.lock()) {
             (*alive)->contactSeeds();

@@ -20,7 +20,7 @@ namespace swimscope::session {
 namespace {
 
 base::Error makeWriteError(const std::string& path, int code) {
-    return {base::phrase("the record of members in {0} cannot be kept: {1}", path,
+    return {base::phrase("Cannot write the state file {0}: {1}", path,
                          std::string(std::strerror(code)))};
 }
 
@@ -58,7 +58,7 @@ base::Result<std::vector<diagnosis::SavedMember>> StateFile::read() {
     if (!file) {
         m_foreign = true;
         return base::Error{
-            base::phrase("{0} cannot be read: {1}", m_path, std::string(std::strerror(errno)))};
+            base::phrase("Cannot read {0}: {1}", m_path, std::string(std::strerror(errno)))};
     }
     std::string text(std::min<std::uintmax_t>(size, kMaxStateFile), '\0');
     file.read(text.data(), static_cast<std::streamsize>(text.size()));
@@ -67,8 +67,9 @@ base::Result<std::vector<diagnosis::SavedMember>> StateFile::read() {
     if (!members) {
         m_foreign = true;
         return base::Error{
-            base::phrase("The file {0} is left as it is, and nobody is remembered: {1}.", m_path,
-                         members.error().phrase())};
+            base::phrase("Cannot load the state file {0}: {1}. The file will not be modified, and "
+                         "known nodes will not be saved.",
+                         m_path, members.error().phrase())};
     }
     return members;
 }

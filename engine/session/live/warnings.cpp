@@ -32,14 +32,14 @@ std::optional<base::Phrase> SetupWarnings::onEvent(const swim::Event& event) {
     }
     return refuted->suspectedBy.empty()
                ? base::phrase(
-                     "Somebody speaks for us at incarnation {0}, the highest there is: what we say "
-                     "of ourselves is not heard. Under another name it is at once.",
+                     "Received an alive message for the local node at the maximum incarnation "
+                     "({0}), so peers will ignore its updates. Use a different name to recover "
+                     "immediately.",
                      swim::kMaxIncarnation)
                : base::phrase(
-                     "We are accused at incarnation {0}, the highest there is: no refutation is "
-                     "possible. Whoever hears of it holds us dead until it has forgotten us; under "
-                     "another "
-                     "name we are a member at once.",
+                     "The local node is suspected at the maximum incarnation ({0}), which cannot "
+                     "be refuted. Peers that receive the suspicion will list it as dead until they "
+                     "reap it. Use a different name to rejoin immediately.",
                      swim::kMaxIncarnation);
 }
 
@@ -49,8 +49,8 @@ std::optional<base::Phrase> SetupWarnings::onSuspicion(const swim::Member& membe
         return std::nullopt;
     }
     return base::phrase(
-        "{0} is accused at incarnation {1}, the highest there is: no refutation is possible. It is "
-        "held dead until all have forgotten it; under another name it is a member at once.",
+        "{0} is suspected at the maximum incarnation ({1}), which cannot be refuted. It will "
+        "remain dead until all nodes reap it. With a different name it can rejoin immediately.",
         member.name(), swim::kMaxIncarnation);
 }
 
@@ -64,7 +64,8 @@ std::optional<base::Phrase> SetupWarnings::onMember(const swim::Member& member) 
             return std::nullopt;
         }
         return base::phrase(
-            "{0} announces {1}, which nobody can dial; it needs an advertise address.",
+            "{0} advertises the wildcard address {1}, which peers cannot connect to. Set an "
+            "advertise address on that node.",
             member.name(), peerIp.toString());
     }
     if (m_advertised.ip.isLoopback() && !peerIp.isLoopback()) {
@@ -72,8 +73,8 @@ std::optional<base::Phrase> SetupWarnings::onMember(const swim::Member& member) 
             return std::nullopt;
         }
         return base::phrase(
-            "We announce {0}, but {1} is at {2}: it cannot dial us unless it runs on this "
-            "computer.",
+            "The local node advertises the loopback address {0}, which {1} at {2} cannot reach "
+            "unless it runs on this host.",
             m_advertised.ip.toString(), member.name(), peerIp.toString());
     }
     if (!m_advertised.ip.isLoopback() && peerIp.isLoopback()) {
@@ -81,8 +82,7 @@ std::optional<base::Phrase> SetupWarnings::onMember(const swim::Member& member) 
             return std::nullopt;
         }
         return base::phrase(
-            "{0} announces the loopback address {1}: only programs on its own computer can dial "
-            "it.",
+            "{0} advertises the loopback address {1}, which other hosts cannot reach.",
             member.name(), peerIp.toString());
     }
     return std::nullopt;
@@ -93,13 +93,13 @@ std::optional<base::Phrase> SetupWarnings::onMetrics(const swim::Counters& count
     const std::uint64_t size = std::max(counters.sizeLocal, counters.sizeRemote);
     if (size > wire::kMaxEncryptedStream * kStateWarnPercent / 100 &&
         !std::exchange(m_warnedSize, true)) {
-        return base::phrase("A push/pull took {0} MiB; above {1} MiB an encrypted one is refused.",
-                            size >> 20, wire::kMaxEncryptedStream >> 20);
+        return base::phrase(
+            "A push/pull transferred {0} MiB. The limit for an encrypted push/pull is {1} MiB.",
+            size >> 20, wire::kMaxEncryptedStream >> 20);
     }
     if (lost > 0 && !std::exchange(m_warnedLost, true)) {
         return base::phrase(
-            "The kernel threw away {0} datagrams for us; the health command shows how many it "
-            "becomes.",
+            "The kernel dropped {0} incoming UDP packets. Run \"health\" to see the current count.",
             lost);
     }
     return std::nullopt;

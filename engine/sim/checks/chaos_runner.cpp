@@ -35,7 +35,7 @@ std::string formatMember(const std::optional<swim::Member>& member) {
     return member ? std::string(swim::stateName(member->state)) + " " +
                         std::to_string(member->incarnation) + " at " +
                         member->identity->address().toString()
-                  : "unknown";
+                  : "not listed";
 }
 
 /// Describes the first error in the observer's member list, or returns nullopt if the list is
@@ -51,13 +51,13 @@ std::optional<std::string> findDisagreement(const Cluster& cluster, HostId obser
             seen->incarnation != self->incarnation ||
             !base::equal(seen->identity->meta(), self->identity->meta()) ||
             seen->identity->address() != self->identity->address()) {
-            return "for " + cluster.host(observer).name() + " " + name + " is " +
-                   formatMember(seen) + ", for itself it is " + formatMember(self);
+            return "node " + cluster.host(observer).name() + " lists " + name + " as " +
+                   formatMember(seen) + ", but that node lists itself as " + formatMember(self);
         }
     }
     if (node.liveCount() != running.size()) {
         return cluster.host(observer).name() + " lists " + std::to_string(node.liveCount()) +
-               " living members, and " + std::to_string(running.size()) + " run";
+               " live nodes, but " + std::to_string(running.size()) + " are running";
     }
     return std::nullopt;
 }
@@ -73,13 +73,13 @@ std::optional<std::string> findAnyDisagreement(const Cluster& cluster) {
 }
 
 std::string describeDisagreement(const Cluster& cluster) {
-    return findAnyDisagreement(cluster).value_or("but for an instant");
+    return findAnyDisagreement(cluster).value_or("the member lists agreed only briefly");
 }
 
 }  // namespace
 
 std::string ChaosResult::reproCommand() const {
-    return "swimscope-node simulate --adversary --seed " + std::to_string(seed);
+    return "swimscope-node simulate --chaos --seed " + std::to_string(seed);
 }
 
 base::Duration convergenceBound(const swim::Options& node, std::size_t nodes) {
@@ -314,7 +314,8 @@ void ChaosRunner::heal(Cluster& cluster) {
     }
     m_result.convergenceTime = cluster.now() - healed;
     if (!agreed) {
-        m_result.problems.push_back("all did not agree within " + formatScriptDuration(bound) +
+        m_result.problems.push_back("the cluster did not converge within " +
+                                    formatScriptDuration(bound) +
                                     " after the last join: " + describeDisagreement(cluster));
     }
     if (m_mildFaultsOnly) {

@@ -15,7 +15,7 @@ bool isLive(const TrackedRow& row) {
 
 std::string formatRow(const std::optional<TrackedRow>& row) {
     if (!row) {
-        return "unknown";
+        return "not listed";
     }
     return std::string(swim::stateName(row->state)) + " " + std::to_string(row->incarnation);
 }
@@ -36,9 +36,9 @@ void MonotonicIncarnations::onEvent(const RowChange& change, Violations& violati
     const bool decreased = after.incarnation < before.incarnation;
     const bool staleRevival = revived && after.incarnation <= before.incarnation;
     if (before.address == after.address && (revived ? staleRevival : decreased)) {
-        violations.add(
-            {name(), change.observer, change.now,
-             subjectName(change) + " went from " + formatRow(before) + " to " + formatRow(after)});
+        violations.add({name(), change.observer, change.now,
+                        subjectName(change) + " changed from " + formatRow(before) + " to " +
+                            formatRow(after)});
     }
 }
 
@@ -68,8 +68,8 @@ void LegalTransitions::onEvent(const RowChange& change, Violations& violations) 
     }
     if (!legal) {
         violations.add({name(), change.observer, change.now,
-                        subjectName(change) + " was " + formatRow(before) + " and became " +
-                            formatRow(change.after)});
+                        subjectName(change) + " made an illegal transition from " +
+                            formatRow(before) + " to " + formatRow(change.after)});
     }
 }
 
@@ -89,7 +89,7 @@ void OneMetaPerIncarnation::onEvent(const RowChange& change, Violations& violati
     const auto [found, isNew] = m_seen.try_emplace(key, announced);
     if (!isNew && found->second != announced) {
         violations.add({name(), change.observer, change.now,
-                        subjectName(change) + " is announced in two ways with incarnation " +
+                        subjectName(change) + " has conflicting alive messages at incarnation " +
                             std::to_string(change.member->incarnation)});
     }
 }
@@ -102,7 +102,7 @@ void SelfAlwaysAlive::onEvent(const RowChange& change, Violations& violations) {
     const HostTruth& host = change.truth.host(change.observer);
     if (host.running && !host.leaving) {
         violations.add({name(), change.observer, change.now,
-                        host.name + " runs and lists itself as " + formatRow(change.after)});
+                        host.name + " is running but lists itself as " + formatRow(change.after)});
     }
 }
 
@@ -114,9 +114,9 @@ void OneEventPerChange::onEvent(const RowChange& change, Violations& violations)
                          std::holds_alternative<swim::Left>(change.event);
     if (changes && change.known && change.before && change.after &&
         change.before->state == change.after->state) {
-        violations.add(
-            {name(), change.observer, change.now,
-             "a second event says that " + subjectName(change) + " is " + formatRow(change.after)});
+        violations.add({name(), change.observer, change.now,
+                        "a duplicate event reports that " + subjectName(change) + " is " +
+                            formatRow(change.after)});
     }
 }
 
@@ -127,8 +127,8 @@ void OneEventPerChange::audit(const GroundTruth&, HostId observer, base::Instant
     for (std::size_t i = 0; i < table.size() && i < expected.size(); ++i) {
         if (!expected[i] || expected[i]->state != table[i].state) {
             violations.add({name(), observer, now,
-                            "the table says that " + std::string(table[i].name()) + " is " +
-                                swim::stateName(table[i].state) + ", the events said " +
+                            "the member list shows that " + std::string(table[i].name()) + " is " +
+                                swim::stateName(table[i].state) + ", but the events imply " +
                                 formatRow(expected[i])});
         }
     }

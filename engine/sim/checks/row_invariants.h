@@ -12,7 +12,7 @@ namespace swimscope::sim {
 /// higher incarnation or at a different address.
 class MonotonicIncarnations : public Invariant {
 public:
-    const char* name() const override { return "incarnations rise"; }
+    const char* name() const override { return "monotonic incarnations"; }
     void onEvent(const RowChange& change, Violations& violations) override;
 };
 
@@ -20,7 +20,7 @@ public:
 /// left, and dead or left to alive or reaped.
 class LegalTransitions : public Invariant {
 public:
-    const char* name() const override { return "legal changes"; }
+    const char* name() const override { return "legal state transitions"; }
     void onEvent(const RowChange& change, Violations& violations) override;
 };
 
@@ -28,7 +28,7 @@ public:
 /// Restarted hosts are exempt because their incarnation starts at 1 again.
 class OneMetaPerIncarnation : public Invariant {
 public:
-    const char* name() const override { return "one metadata per incarnation"; }
+    const char* name() const override { return "unique metadata per incarnation"; }
     void onEvent(const RowChange& change, Violations& violations) override;
 
 private:
@@ -38,7 +38,7 @@ private:
 /// A running node that is not leaving never lists itself as suspect, dead or left.
 class SelfAlwaysAlive : public Invariant {
 public:
-    const char* name() const override { return "nobody is dead to itself"; }
+    const char* name() const override { return "self always alive"; }
     void onEvent(const RowChange& change, Violations& violations) override;
 };
 

@@ -12,7 +12,7 @@ void QueuesWithinLimits::onSample(const GroundTruth&, HostId observer, const Nod
                                   Violations& violations) {
     if (sample.queued > swim::kMaxQueuedBroadcasts) {
         violations.add({name(), observer, sample.now,
-                        std::to_string(sample.queued) + " broadcasts are queued, " +
+                        std::to_string(sample.queued) + " broadcasts are queued, but only " +
                             std::to_string(swim::kMaxQueuedBroadcasts) + " are allowed"});
     }
 }
@@ -37,14 +37,15 @@ void NoFalseDeath::onEvent(const RowChange& change, Violations& violations) {
     };
     if (const auto* failed = std::get_if<swim::ProbeFailed>(&change.event);
         failed != nullptr && healthy(truth.find(failed->node))) {
-        violations.add({name(), change.observer, change.now,
-                        "the probe of " + failed->node +
-                            " failed, and nothing was done to either of the two"});
+        violations.add(
+            {name(), change.observer, change.now,
+             "the probe of " + failed->node + " failed although no fault affects either node"});
     }
     if (std::holds_alternative<swim::Died>(change.event) && !truth.degraded &&
         healthy(change.subject)) {
-        violations.add({name(), change.observer, change.now,
-                        truth.host(change.subject).name + " is declared dead, and it is well"});
+        violations.add(
+            {name(), change.observer, change.now,
+             truth.host(change.subject).name + " was declared dead although it is healthy"});
     }
 }
 
@@ -91,8 +92,8 @@ void BroadcastsDelivered::end(const GroundTruth& truth, base::Instant now, Viola
             const HostTruth& host = truth.host(id);
             if (host.running && host.generation == generation && !host.affected) {
                 violations.add({name(), id, now,
-                                host.name + " never got what " + sender.name + " broadcast " +
-                                    std::to_string(bytes.size()) + " bytes of"});
+                                host.name + " did not receive a broadcast from " + sender.name +
+                                    " (" + std::to_string(bytes.size()) + " bytes)"});
             }
         }
     }

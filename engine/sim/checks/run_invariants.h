@@ -21,7 +21,7 @@ public:
 /// After expire(), the next deadline is in the future. Otherwise a driver would busy-loop.
 class DeadlinesInFuture : public Invariant {
 public:
-    const char* name() const override { return "deadlines lie ahead"; }
+    const char* name() const override { return "deadlines in the future"; }
     void onSample(const GroundTruth& truth, HostId observer, const NodeSample& sample,
                   Violations& violations) override;
 };
@@ -33,7 +33,7 @@ public:
 /// and mitigated by Lifeguard. A failed direct probe, however, indicates a bug.)
 class NoFalseDeath : public Invariant {
 public:
-    const char* name() const override { return "no false death"; }
+    const char* name() const override { return "no false positives"; }
     void onEvent(const RowChange& change, Violations& violations) override;
 };
 
@@ -47,7 +47,7 @@ public:
 
     explicit BroadcastsDelivered(std::uint32_t retransmitMult) : m_retransmitMult(retransmitMult) {}
 
-    const char* name() const override { return "broadcasts arrive"; }
+    const char* name() const override { return "broadcasts delivered"; }
     void onEvent(const RowChange& change, Violations& violations) override;
     void onFaultApplied(const GroundTruth& truth, base::Instant now, const Fault& fault,
                         Violations& violations) override;

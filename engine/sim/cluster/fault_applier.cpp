@@ -25,14 +25,14 @@ base::Status FaultApplier::applyAction(const LabAction& action) {
     }
     const auto& delay = std::get<DelayMessage>(action);
     if (delay.delay <= base::Duration{}) {
-        return base::Error{base::phrase("a message can only be delayed by more than nothing")};
+        return base::Error{base::phrase("the delay must be greater than 0")};
     }
     return m_hosts.delayMessage(delay.serial, delay.delay);
 }
 
 base::Status FaultApplier::checkKnown(HostId id) const {
     if (id == kNoHost || id > m_truth.size()) {
-        return base::Error{base::phrase("there is no node {0}", id)};
+        return base::Error{base::phrase("node {0} does not exist", id)};
     }
     return {};
 }
@@ -43,8 +43,8 @@ base::Status FaultApplier::checkManaged(HostId id) const {
     }
     if (m_truth.host(id).external) {
         return base::Error{
-            base::phrase("{0} is a program from outside: only whoever started it can stop it or "
-                         "tell it what to do; its traffic with the lab's nodes can be cut",
+            base::phrase("{0} is an external node, which the lab cannot control; only its links to "
+                         "lab nodes can be cut",
                          m_truth.host(id).name)};
     }
     return {};
@@ -55,7 +55,7 @@ base::Status FaultApplier::checkRunning(HostId id) const {
         return status;
     }
     if (!m_truth.host(id).running) {
-        return base::Error{base::phrase("{0} does not run", m_truth.host(id).name)};
+        return base::Error{base::phrase("{0} is not running", m_truth.host(id).name)};
     }
     return {};
 }
@@ -65,7 +65,7 @@ base::Status FaultApplier::checkNotPaused(HostId id) const {
         return status;
     }
     if (m_truth.host(id).paused) {
-        return base::Error{base::phrase("{0} is stopped", m_truth.host(id).name)};
+        return base::Error{base::phrase("{0} is paused", m_truth.host(id).name)};
     }
     return {};
 }
@@ -179,9 +179,9 @@ base::Status FaultApplier::operator()(const Cut& fault) {
         }
     }
     if (m_truth.host(fault.from).external && m_truth.host(fault.to).external) {
-        return base::Error{
-            base::phrase("what {0} and {1} say to each other does not pass through this program",
-                         m_truth.host(fault.from).name, m_truth.host(fault.to).name)};
+        return base::Error{base::phrase(
+            "traffic between the external nodes {0} and {1} does not pass through the lab",
+            m_truth.host(fault.from).name, m_truth.host(fault.to).name)};
     }
     markAffected(fault.from);
     markAffected(fault.to);
@@ -313,7 +313,7 @@ base::Status FaultApplier::operator()(const SetReorder& fault) {
 
 base::Status FaultApplier::operator()(const AddHost& fault) {
     if (!fault.name.empty() && m_truth.find(fault.name) != kNoHost) {
-        return base::Error{base::phrase("there is a node named {0} already", fault.name)};
+        return base::Error{base::phrase("a node named {0} already exists", fault.name)};
     }
     std::string nodeName;
     if (fault.duplicateNameOf != kNoHost) {

@@ -94,7 +94,7 @@ void HostManager::onFaultApplied(const Fault& fault) {
 
 base::Result<HostId> HostManager::addHost(const std::string& name, const std::string& nodeName) {
     if (m_hosts.size() >= kMaxHosts) {
-        return base::Error{base::phrase("a cluster has at most {0} hosts", kMaxHosts)};
+        return base::Error{base::phrase("a cluster supports at most {0} nodes", kMaxHosts)};
     }
     const auto id = static_cast<HostId>(m_hosts.size() + 1);
     HostConfig plan;

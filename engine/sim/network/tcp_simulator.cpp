@@ -26,7 +26,7 @@ io::NetworkError networkError(io::Failure failure) {
         case Failure::Other:
             break;
     }
-    return {failure, base::phrase("the network fails")};
+    return {failure, base::phrase("network error")};
 }
 
 std::size_t sizeOf(const io::SendOnStream& data) {

@@ -14,7 +14,7 @@ MessageView makeView(const InFlightPacket& packet) {
 }
 
 base::Error notInFlightError(std::uint64_t serial) {
-    return {base::phrase("message {0} is not in the air any more", serial)};
+    return {base::phrase("packet {0} is no longer in flight", serial)};
 }
 
 }  // namespace

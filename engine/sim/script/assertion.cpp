@@ -25,7 +25,7 @@ std::vector<HostId> resolveObservers(const Cluster& cluster, const std::vector<H
 }
 
 base::Phrase statePhrase(const std::optional<swim::State>& state) {
-    return state ? diagnosis::formatState(*state) : base::phrase("gone");
+    return state ? diagnosis::formatState(*state) : base::phrase("not listed");
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
@@ -33,7 +33,7 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
     if (cluster.agreement().isConverged() == assertion.expected) {
         return std::nullopt;
     }
-    return base::phrase("{0} of {1} nodes list exactly those that run",
+    return base::phrase("{0} of {1} nodes list exactly the running nodes",
                         cluster.agreement().agreeingCount(),
                         cluster.agreement().participantCount());
 }
@@ -43,13 +43,13 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
     const std::string& name = cluster.host(assertion.subject).name();
     for (const HostId id : resolveObservers(cluster, assertion.observers, assertion.subject)) {
         if (!cluster.host(id).running()) {
-            return base::phrase("{0} does not run", cluster.host(id).name());
+            return base::phrase("{0} is not running", cluster.host(id).name());
         }
         const auto member = cluster.host(id).node().find(name);
         const auto state = member ? std::optional(member->state) : std::nullopt;
         if (state != assertion.state) {
-            return base::phrase("for {0} {1} is {2}, not {3}", cluster.host(id).name(), name,
-                                statePhrase(state), statePhrase(assertion.state));
+            return base::phrase("{0} reports {1} as {2} (expected: {3})", cluster.host(id).name(),
+                                name, statePhrase(state), statePhrase(assertion.state));
         }
     }
     return std::nullopt;
@@ -68,8 +68,8 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
         return std::nullopt;
     }
     return reporter == kNoHost
-               ? base::phrase("nobody ever called {0} {1}", name, statePhrase(assertion.state))
-               : base::phrase("{0} called {1} {2}", cluster.host(reporter).name(), name,
+               ? base::phrase("no node has reported {0} as {1}", name, statePhrase(assertion.state))
+               : base::phrase("{0} reported {1} as {2}", cluster.host(reporter).name(), name,
                               statePhrase(assertion.state));
 }
 
@@ -78,11 +78,12 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
     const std::string& name = cluster.host(assertion.subject).name();
     for (const HostId id : resolveObservers(cluster, assertion.observers, kNoHost)) {
         if (!cluster.host(id).running()) {
-            return base::phrase("{0} does not run", cluster.host(id).name());
+            return base::phrase("{0} is not running", cluster.host(id).name());
         }
         const auto member = cluster.host(id).node().find(name);
         if (!member || base::asText(member->identity->meta()) != assertion.meta) {
-            return base::phrase("{0} knows other metadata of {1}", cluster.host(id).name(), name);
+            return base::phrase("{0} does not have the expected metadata for {1}",
+                                cluster.host(id).name(), name);
         }
     }
     return std::nullopt;
@@ -94,8 +95,8 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
     if (count <= assertion.count) {
         return std::nullopt;
     }
-    return base::counted(count, "{0} death of a running node was declared",
-                         "{0} deaths of running nodes were declared");
+    return base::counted(count, "running nodes were declared dead {0} time",
+                         "running nodes were declared dead {0} times");
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
@@ -104,8 +105,8 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
     if (count >= assertion.count) {
         return std::nullopt;
     }
-    return base::counted(count, "only {0} death of a running node was declared",
-                         "only {0} deaths of running nodes were declared");
+    return base::counted(count, "running nodes were declared dead only {0} time",
+                         "running nodes were declared dead only {0} times");
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
@@ -116,8 +117,8 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
         const auto member = observer.running() ? observer.node().find(name) : std::nullopt;
         const std::uint32_t incarnation = member ? member->incarnation : 0;
         if (incarnation != assertion.incarnation) {
-            return base::phrase("{0} knows {1} at incarnation {2}, not {3}", observer.name(), name,
-                                incarnation, assertion.incarnation);
+            return base::phrase("{0} lists {1} at incarnation {2} (expected: {3})", observer.name(),
+                                name, incarnation, assertion.incarnation);
         }
     }
     return std::nullopt;
@@ -130,8 +131,8 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
     if (first == assertion.by) {
         return std::nullopt;
     }
-    return first == kNoHost ? base::phrase("no probe of {0} ever failed", name)
-                            : base::phrase("{0} was the first to probe {1} in vain",
+    return first == kNoHost ? base::phrase("no probe of {0} has failed", name)
+                            : base::phrase("the first failed probe of {1} was sent by {0}",
                                            cluster.host(first).name(), name);
 }
 
@@ -140,12 +141,12 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
     const std::string& name = cluster.host(assertion.subject).name();
     const swim::ProbeFailed* last = history.lastFailure(name);
     if (last == nullptr) {
-        return base::phrase("no probe of {0} ever failed", name);
+        return base::phrase("no probe of {0} has failed", name);
     }
     if (last->nacksReceived == assertion.received && last->nacksExpected == assertion.expected) {
         return std::nullopt;
     }
-    return base::phrase("{0} of {1} helpers sent a nack about {2}", last->nacksReceived,
+    return base::phrase("{0} of {1} helpers returned a nack for {2}", last->nacksReceived,
                         last->nacksExpected, name);
 }
 
@@ -153,7 +154,7 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
                        const HealthWithin& assertion) {
     const Host& host = cluster.host(assertion.subject);
     if (!host.running()) {
-        return base::phrase("{0} does not run", host.name());
+        return base::phrase("{0} is not running", host.name());
     }
     const std::uint32_t score = host.node().timerSnapshot().health;
     if (score >= assertion.min && score <= assertion.max) {
@@ -166,14 +167,15 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&, const Ru
     const HostTruth& truth = cluster.truth().host(assertion.subject);
     return truth.running && !truth.paused
                ? std::nullopt
-               : std::optional(base::phrase("{0} does not run", truth.name));
+               : std::optional(base::phrase("{0} is not running", truth.name));
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
                        const MessageReached& assertion) {
     for (const HostId id : resolveObservers(cluster, assertion.hosts, kNoHost)) {
         if (!history.hasReceived(id, assertion.text)) {
-            return base::phrase("{0} did not get \"{1}\"", cluster.host(id).name(), assertion.text);
+            return base::phrase("{0} did not receive \"{1}\"", cluster.host(id).name(),
+                                assertion.text);
         }
     }
     return std::nullopt;

@@ -27,7 +27,7 @@ ScriptAssertion readHostAssertion(TokenReader& reader) {
         return MetaKnown{subject, std::string(reader.token(base::phrase("metadata"))),
                          readObservers(reader)};
     }
-    if (reader.take("runs")) {
+    if (reader.take("running")) {
         return Running{subject};
     }
     if (reader.take("incarnation")) {
@@ -37,7 +37,7 @@ ScriptAssertion readHostAssertion(TokenReader& reader) {
     if (reader.take("nacks")) {
         const std::uint32_t received = readUint32(reader);
         if (!reader.take("of")) {
-            reader.fail(base::phrase("nacks are counted: nacks 3 of 3"));
+            reader.fail(base::phrase("expected \"nacks N of M\", such as \"nacks 3 of 3\""));
         }
         return NacksReceived{subject, received, readUint32(reader)};
     }
@@ -53,7 +53,7 @@ ScriptAssertion readHostAssertion(TokenReader& reader) {
     if (was || reader.take("never")) {
         const auto state = reader.state();
         if (!state) {
-            reader.fail(base::phrase("\"gone\" can only be claimed of the present"));
+            reader.fail(base::phrase("\"unlisted\" cannot be used with \"was\" or \"never\""));
         }
         return StateEverReported{subject, state.value_or(swim::State::Dead), was,
                                  readObservers(reader)};
@@ -68,7 +68,7 @@ ScriptAssertion readAssertion(TokenReader& reader) {
     if (reader.take("converged")) {
         return Converged{true};
     }
-    if (reader.take("apart")) {
+    if (reader.take("diverged")) {
         return Converged{false};
     }
     if (reader.take("false-deaths")) {
@@ -76,11 +76,12 @@ ScriptAssertion readAssertion(TokenReader& reader) {
             return FalseDeathsAtLeast{reader.number(base::phrase("a number"))};
         }
         if (!reader.take("at-most")) {
-            reader.fail(base::phrase("false-deaths are limited: false-deaths at-most 0"));
+            reader.fail(
+                base::phrase("expected \"at-most\" or \"at-least\" after \"false-deaths\""));
         }
         return FalseDeathsAtMost{reader.number(base::phrase("a number"))};
     }
-    if (reader.take("heard")) {
+    if (reader.take("received")) {
         std::vector<HostId> hosts;
         if (!reader.take("all")) {
             hosts = reader.hosts();

@@ -17,13 +17,14 @@ ShowViewCue::View readView(TokenReader& reader) {
         {"space-time", View::SpaceTime},
         {"compare", View::Compare},
         {"dissemination", View::Dissemination},
-        {"beliefs", View::MemberViews}};
+        {"member-views", View::MemberViews}};
     for (const auto& [word, view] : kViews) {
         if (reader.take(word)) {
             return view;
         }
     }
-    reader.fail(base::phrase("the views are map, space-time, compare, dissemination and beliefs"));
+    reader.fail(base::phrase(
+        "invalid view: expected map, space-time, compare, dissemination or member-views"));
     return View::Map;
 }
 
@@ -32,7 +33,7 @@ double readSpeed(TokenReader& reader) {
     const auto thousandths = readDuration(std::string(text) + "s");
     const double speed = thousandths ? base::toSeconds(*thousandths) : 0;
     if (speed < 0.1 || speed > 100) {
-        reader.fail(base::phrase("a speed is a number from 0.1 to 100"));
+        reader.fail(base::phrase("invalid speed: expected a number from 0.1 to 100"));
     }
     return speed;
 }
@@ -40,10 +41,10 @@ double readSpeed(TokenReader& reader) {
 }  // namespace
 
 std::optional<Cue> readCue(TokenReader& reader) {
-    if (reader.take("look")) {
+    if (reader.take("select")) {
         return SelectNodeCue{reader.host()};
     }
-    if (reader.take("seen-by")) {
+    if (reader.take("viewpoint")) {
         return ViewpointCue{reader.take("all") ? kNoHost : reader.host()};
     }
     if (reader.take("view")) {
@@ -52,7 +53,7 @@ std::optional<Cue> readCue(TokenReader& reader) {
     if (reader.take("speed")) {
         return SpeedCue{readSpeed(reader)};
     }
-    if (reader.take("mark")) {
+    if (reader.take("highlight")) {
         return HighlightInformedCue{reader.host()};
     }
     // "pause" followed by node names is a fault, not a cue.
@@ -66,7 +67,8 @@ CueTrigger readTrigger(TokenReader& reader) {
     const HostId host = reader.host();
     const auto state = reader.state();
     if (!state) {
-        reader.fail(base::phrase("an event is a node and alive, suspect, dead or left"));
+        reader.fail(base::phrase(
+            "invalid trigger: expected a node followed by alive, suspect, dead or left"));
     }
     return {host, state.value_or(swim::State::Suspect)};
 }

@@ -22,16 +22,16 @@ Faults readPerHost(TokenReader& reader) {
 Faults readRestart(TokenReader& reader) {
     Restart restart;
     restart.host = reader.host();
-    if (reader.take("elsewhere")) {
+    if (reader.take("new-address")) {
         restart.newAddress = true;
     }
-    if (reader.take("called")) {
+    if (reader.take("named")) {
         restart.nodeName = reader.token(base::phrase("a name"));
     }
     if (reader.take("advertising")) {
         restart.advertiseAddress = base::Endpoint::parse(reader.token(base::phrase("an address")));
         if (!restart.advertiseAddress) {
-            reader.fail(base::phrase("an address is written as 10.0.0.3:7946"));
+            reader.fail(base::phrase("invalid address: expected IP:PORT, such as 10.0.0.3:7946"));
         }
     }
     if (reader.take("meta")) {
@@ -42,7 +42,7 @@ Faults readRestart(TokenReader& reader) {
 
 Faults readLeave(TokenReader& reader) {
     const auto hosts = reader.hosts();
-    const bool stays = reader.take("staying");
+    const bool stays = reader.take("keep-running");
     Faults faults;
     for (const HostId host : hosts) {
         faults.push_back(LeaveGracefully{host, stays});
@@ -53,8 +53,8 @@ Faults readLeave(TokenReader& reader) {
 Faults readDisable(TokenReader& reader, Disable::Part part) {
     if (part != Disable::Part::None && reader.take("gossip")) {
         part = Disable::Part::Gossip;
-    } else if (part != Disable::Part::None && !reader.take("streams")) {
-        reader.fail(base::phrase("streams or gossip can be disabled"));
+    } else if (part != Disable::Part::None && !reader.take("tcp")) {
+        reader.fail(base::phrase("expected \"tcp\" or \"gossip\" after \"disable\""));
     }
     Faults faults;
     for (const HostId host : reader.hosts()) {
@@ -133,11 +133,12 @@ Faults readBlock(TokenReader& reader, bool on) {
     } else if (reader.take("sends")) {
         block.rejectLocally = true;
     } else if (!reader.take("udp")) {
-        reader.fail(base::phrase("udp, tcp or sends can be blocked"));
+        reader.fail(
+            base::phrase("expected \"udp\", \"tcp\" or \"sends\" after \"block\" or \"unblock\""));
     }
     block.links = readLinkSelector(reader);
     if (block.rejectLocally && block.links.from == kNoHost) {
-        reader.fail(base::phrase("it takes one node whose sends are blocked"));
+        reader.fail(base::phrase("expected \"at NODE\" after \"sends\""));
     }
     return {block};
 }
@@ -157,7 +158,7 @@ Faults readAdd(TokenReader& reader) {
     if (!reader.atEnd()) {
         add.name = reader.token(base::phrase("a name"));
     }
-    if (reader.take("called")) {
+    if (reader.take("named")) {
         add.duplicateNameOf = reader.host();
     }
     return {std::move(add)};
@@ -188,7 +189,7 @@ Faults readKey(TokenReader& reader) {
     } else if (reader.take("remove")) {
         step = RotateKey::Step::Remove;
     } else if (!reader.take("add")) {
-        reader.fail(base::phrase("a key is added, used or removed: key add, key use, key remove"));
+        reader.fail(base::phrase("expected \"add\", \"use\" or \"remove\" after \"key\""));
     }
     const auto hosts = reader.hosts();
     const base::Bytes key = reader.hex();
@@ -218,7 +219,7 @@ Faults readHostFault(std::string_view keyword, TokenReader& reader) {
         return readSteady(reader);
     } else if (keyword == "cut") {
         return readCut(reader);
-    } else if (keyword == "mend") {
+    } else if (keyword == "restore") {
         return readRestoreLink(reader);
     } else if (keyword == "partition") {
         return readPartition(reader);
@@ -255,7 +256,7 @@ Faults readOtherFault(std::string_view keyword, TokenReader& reader) {
         return {BroadcastText{host, base::toBytes(reader.rest())}};
     } else if (keyword == "send") {
         return readSend(reader, /*reliable=*/true);
-    } else if (keyword == "datagram") {
+    } else if (keyword == "send-udp") {
         return readSend(reader, /*reliable=*/false);
     } else if (keyword == "meta") {
         const HostId host = reader.host();
@@ -263,7 +264,7 @@ Faults readOtherFault(std::string_view keyword, TokenReader& reader) {
     } else if (keyword == "key") {
         return readKey(reader);
     }
-    reader.fail(base::phrase("\"{0}\" is nothing that can be done", keyword));
+    reader.fail(base::phrase("unknown action \"{0}\"", keyword));
     return {};
 }
 
@@ -288,14 +289,14 @@ struct FaultWriter {
     std::string operator()(const Pause& fault) const { return "pause " + nameOf(fault.host); }
     std::string operator()(const Resume& fault) const { return "resume " + nameOf(fault.host); }
     std::string operator()(const Restart& fault) const {
-        return "restart " + nameOf(fault.host) + (fault.newAddress ? " elsewhere" : "") +
-               (fault.nodeName.empty() ? "" : " called " + fault.nodeName) +
+        return "restart " + nameOf(fault.host) + (fault.newAddress ? " new-address" : "") +
+               (fault.nodeName.empty() ? "" : " named " + fault.nodeName) +
                (fault.advertiseAddress ? " advertising " + fault.advertiseAddress->toString()
                                        : "") +
                (fault.meta ? " meta " + text(*fault.meta) : "");
     }
     std::string operator()(const LeaveGracefully& fault) const {
-        return "leave " + nameOf(fault.host) + (fault.keepRunning ? " staying" : "");
+        return "leave " + nameOf(fault.host) + (fault.keepRunning ? " keep-running" : "");
     }
     std::string operator()(const Slow& fault) const {
         return "slow " + nameOf(fault.host) + " " + formatLatency(fault.delay);
@@ -309,7 +310,7 @@ struct FaultWriter {
                (fault.oneWay ? " one-way" : "");
     }
     std::string operator()(const RestoreLink& fault) const {
-        return "mend " + nameOf(fault.from) + " " + nameOf(fault.to);
+        return "restore " + nameOf(fault.from) + " " + nameOf(fault.to);
     }
     std::string operator()(const Partition& fault) const {
         std::string line = "partition";
@@ -330,7 +331,7 @@ struct FaultWriter {
                formatLinks(fault.links);
     }
     std::string operator()(const Disable& fault) const {
-        const char* const kParts[] = {"enable ", "disable streams ", "disable gossip "};
+        const char* const kParts[] = {"enable ", "disable tcp ", "disable gossip "};
         return kParts[static_cast<int>(fault.part)] + nameOf(fault.host);
     }
     std::string operator()(const SetLoss& fault) const {
@@ -348,7 +349,7 @@ struct FaultWriter {
     }
     std::string operator()(const AddHost& fault) const {
         return (fault.name.empty() ? "add" : "add " + fault.name) +
-               (fault.duplicateNameOf == kNoHost ? "" : " called " + nameOf(fault.duplicateNameOf));
+               (fault.duplicateNameOf == kNoHost ? "" : " named " + nameOf(fault.duplicateNameOf));
     }
     std::string operator()(const JoinHosts& fault) const {
         std::string line = "join " + nameOf(fault.host);
@@ -361,7 +362,7 @@ struct FaultWriter {
         return "broadcast " + nameOf(fault.host) + " " + text(fault.bytes);
     }
     std::string operator()(const SendText& fault) const {
-        return std::string(fault.reliable ? "send " : "datagram ") + nameOf(fault.host) + " " +
+        return std::string(fault.reliable ? "send " : "send-udp ") + nameOf(fault.host) + " " +
                nameOf(fault.to) + " " + text(fault.bytes);
     }
     std::string operator()(const SetMeta& fault) const {
@@ -377,7 +378,7 @@ struct FaultWriter {
 }  // namespace
 
 std::vector<Fault> readFaults(TokenReader& reader) {
-    const std::string_view keyword = reader.token(base::phrase("what happens"));
+    const std::string_view keyword = reader.token(base::phrase("an action"));
     Faults faults = readHostFault(keyword, reader);
     if (faults.empty()) {
         faults = readOtherFault(keyword, reader);

@@ -43,7 +43,8 @@ public:
 
     base::Result<Script> read(std::string_view text) {
         if (text.size() > kMaxScriptBytes) {
-            return base::Error{atLine(1, base::phrase("the script is longer than a megabyte"))};
+            return base::Error{
+                atLine(1, base::phrase("the script exceeds the size limit of 1 MiB"))};
         }
         split(text);
         // Parse in three passes: the host count, the host names, and then everything else.
@@ -113,15 +114,15 @@ private:
     }
 
     void readHeader(const SourceLine& line, TokenReader& reader) {
-        const TaggedKeyword first = splitLanguageTag(reader.token(base::phrase("a word")));
+        const TaggedKeyword first = splitLanguageTag(reader.token(base::phrase("a keyword")));
         if (first.word == "nodes") {
-            const std::uint64_t count = reader.number(base::phrase("a number of nodes"));
+            const std::uint64_t count = reader.number(base::phrase("a node count"));
             if (count < 1 || count > kMaxHosts) {
-                reader.fail(base::phrase("a cluster has 1 to {0} nodes", kMaxHosts));
+                reader.fail(base::phrase("the node count must be between 1 and {0}", kMaxHosts));
             }
             m_script.cluster.nodes = count;
         } else if (first.word == "seed") {
-            m_script.cluster.seed = reader.number(base::phrase("a seed"));
+            m_script.cluster.seed = reader.number(base::phrase("a random seed"));
         } else if (first.word == "timing") {
             readTiming(reader);
         } else if (first.word == "title") {
@@ -129,7 +130,7 @@ private:
         } else if (first.word == "start") {
             m_script.cluster.converged = reader.take("converged");
             if (!m_script.cluster.converged && !reader.take("cold")) {
-                reader.fail(base::phrase("a cluster starts cold or converged"));
+                reader.fail(base::phrase("expected \"cold\" or \"converged\" after \"start\""));
             }
         } else if (first.word == "run") {
             m_script.duration = reader.duration();
@@ -148,7 +149,7 @@ private:
         } else if (reader.take("local")) {
             m_script.cluster.node = ClusterOptions::defaultNodeOptions(swim::Timing::Local);
         } else {
-            reader.fail(base::phrase("the timings are lan, wan and local"));
+            reader.fail(base::phrase("invalid timing preset: expected lan, wan or local"));
         }
     }
 
@@ -176,7 +177,7 @@ private:
     }
 
     void readBody(const SourceLine& line, TokenReader& reader) {
-        const TaggedKeyword first = splitLanguageTag(reader.token(base::phrase("a word")));
+        const TaggedKeyword first = splitLanguageTag(reader.token(base::phrase("a keyword")));
         static constexpr std::string_view kHeaderKeywords[] = {"nodes", "seed",  "timing",
                                                                "title", "start", "run"};
         if (std::find(std::begin(kHeaderKeywords), std::end(kHeaderKeywords), first.word) !=
@@ -199,11 +200,11 @@ private:
             readCaption(line, reader, first.language);
         } else if (first.word == "question") {
             readQuestion(line, reader, first.language);
-        } else if (first.word == "choice" || first.word == "right") {
-            readChoice(reader, first.word == "right", first.language);
-        } else if (first.word == "because") {
+        } else if (first.word == "choice" || first.word == "correct") {
+            readChoice(reader, first.word == "correct", first.language);
+        } else if (first.word == "explanation") {
             readBecause(reader, first.language);
-        } else if (first.word == "means") {
+        } else if (first.word == "predicts") {
             readMeans(line, reader);
         } else if (first.word == "answer") {
             readAnswer(reader);
@@ -211,13 +212,13 @@ private:
             readOption(line, reader);
         } else if (first.word == "link") {
             readLink(reader);
-        } else if (first.word == "secret") {
+        } else if (first.word == "gossip-key") {
             m_script.cluster.secrets.keys.push_back(reader.hex());
             reader.expectEnd();
         } else if (first.word == "label") {
             m_script.cluster.secrets.label = reader.rest();
         } else {
-            reader.fail(base::phrase("no line begins with \"{0}\"", first.word));
+            reader.fail(base::phrase("unknown keyword \"{0}\"", first.word));
         }
     }
 
@@ -240,7 +241,8 @@ private:
         const auto cue = readCue(reader);
         if (!cue) {
             return reader.fail(
-                base::phrase("only what is shown can wait for an event, not what is done"));
+                base::phrase("\"when\" supports only display cues, such as \"select\" or "
+                             "\"pause\"; use \"at\" for actions"));
         }
         reader.expectEnd();
         m_script.entries.push_back({m_lastTime, line.number, *cue, trigger});
@@ -254,7 +256,7 @@ private:
             m_lastTime = base::Instant{reader.duration()};
         } else {
             reader.fail(base::phrase(
-                "a caption says when: caption at 5s TEXT, or caption when n-0003 suspect TEXT"));
+                "expected \"caption at TIME TEXT\" or \"caption when NODE STATE TEXT\""));
         }
         const std::string text = reader.rest();
         // A translation belongs to the preceding caption with the same time.
@@ -272,7 +274,7 @@ private:
 
     Task* task(TokenReader& reader) {
         if (!m_script.task) {
-            reader.fail(base::phrase("this stands below a task"));
+            reader.fail(base::phrase("this statement must follow a \"task\" statement"));
             return nullptr;
         }
         return &*m_script.task;
@@ -295,7 +297,8 @@ private:
     void readSolution(const SourceLine& line, TokenReader& reader) {
         Task* task = this->task(reader);
         if (task == nullptr || !reader.take("at")) {
-            return reader.fail(base::phrase("a solution says when: solve at 5s kill n-0003"));
+            return reader.fail(base::phrase(
+                "expected \"solve at TIME ACTION\", such as \"solve at 5s kill n-0003\""));
         }
         const base::Instant at{reader.duration()};
         for (Fault& fault : readFaults(reader)) {
@@ -305,7 +308,7 @@ private:
 
     void readQuestion(const SourceLine& line, TokenReader& reader, const std::string& language) {
         if (!reader.take("at")) {
-            reader.fail(base::phrase("a question says when: question at 5s TEXT"));
+            reader.fail(base::phrase("expected \"question at TIME TEXT\""));
         }
         const base::Instant at{reader.duration()};
         m_lastTime = at;
@@ -322,7 +325,7 @@ private:
     void readChoice(TokenReader& reader, bool correct, const std::string& language) {
         Prediction* question = lastQuestion();
         if (question == nullptr) {
-            return reader.fail(base::phrase("a choice stands below its question"));
+            return reader.fail(base::phrase("a choice must follow a \"question\" statement"));
         }
         const std::string text = reader.rest();
         if (!language.empty() && !question->choices.empty() &&
@@ -336,7 +339,8 @@ private:
     Prediction::Choice* lastChoice(TokenReader& reader) {
         Prediction* question = lastQuestion();
         if (question == nullptr || question->choices.empty()) {
-            reader.fail(base::phrase("this stands below a choice"));
+            reader.fail(
+                base::phrase("this statement must follow a \"choice\" or \"correct\" statement"));
             return nullptr;
         }
         return &question->choices.back();
@@ -360,11 +364,12 @@ private:
         Prediction* question = lastQuestion();
         if (question == nullptr || !reader.take("at")) {
             return reader.fail(
-                base::phrase("the time of an answer stands below its question: answer at 5s"));
+                base::phrase("expected \"answer at TIME\" after a \"question\" statement"));
         }
         const base::Instant at{reader.duration()};
         if (at < m_script.entries.back().at) {
-            return reader.fail(base::phrase("an answer comes after its question"));
+            return reader.fail(
+                base::phrase("the answer time must not be earlier than the question time"));
         }
         question->answeredAt = at;
         reader.expectEnd();
@@ -376,10 +381,10 @@ private:
     }
 
     void readOption(const SourceLine& line, TokenReader& reader) {
-        const std::string_view name = reader.token(base::phrase("the name of an option"));
+        const std::string_view name = reader.token(base::phrase("an option name"));
         swim::Options changed = m_script.cluster.node;
         if (!readOptionValue(changed, name, reader)) {
-            return reader.fail(base::phrase("there is no option \"{0}\"", name));
+            return reader.fail(base::phrase("unknown option \"{0}\"", name));
         }
         m_optionLine = line.number;
         if (!reader.take("for")) {
@@ -413,7 +418,8 @@ private:
                 link.reorderBy = reader.duration();
             }
         } else {
-            reader.fail(base::phrase("links have latency, loss, duplicate and reorder"));
+            reader.fail(base::phrase(
+                "expected \"latency\", \"loss\", \"duplicate\" or \"reorder\" after \"link\""));
         }
         reader.expectEnd();
     }

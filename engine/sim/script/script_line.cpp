@@ -66,7 +66,7 @@ bool TokenReader::take(std::string_view expected) {
 
 std::string_view TokenReader::token(const base::Phrase& description) {
     if (atEnd()) {
-        fail(base::phrase("here {0} is missing", description));
+        fail(base::phrase("unexpected end of line: expected {0}", description));
         return {};
     }
     return m_tokens[m_next++];
@@ -74,7 +74,7 @@ std::string_view TokenReader::token(const base::Phrase& description) {
 
 std::string TokenReader::rest() {
     if (atEnd()) {
-        fail(base::phrase("a text is missing"));
+        fail(base::phrase("unexpected end of line: expected text"));
         return {};
     }
     const auto from = static_cast<std::size_t>(m_tokens[m_next].data() - m_line.data());
@@ -85,19 +85,20 @@ std::string TokenReader::rest() {
 }
 
 base::Duration TokenReader::duration() {
-    const std::string_view text = token(base::phrase("a time"));
+    const std::string_view text = token(base::phrase("a duration"));
     const auto read = readDuration(text);
     if (!read) {
-        fail(base::phrase("\"{0}\" is no time such as 500ms, 90s or 5m", text));
+        fail(base::phrase("invalid duration \"{0}\": expected a value such as 500ms, 90s or 5m",
+                          text));
     }
     return read.value_or(base::Duration{});
 }
 
 double TokenReader::probability() {
-    const std::string_view text = token(base::phrase("a share"));
+    const std::string_view text = token(base::phrase("a percentage"));
     const auto read = readProbability(text);
     if (!read) {
-        fail(base::phrase("\"{0}\" is no share such as 5%", text));
+        fail(base::phrase("invalid percentage \"{0}\": expected a value from 0% to 100%", text));
     }
     return read.value_or(0);
 }
@@ -106,7 +107,7 @@ std::uint64_t TokenReader::number(const base::Phrase& description) {
     const std::string_view text = token(description);
     const auto read = readNumber(text);
     if (!read) {
-        fail(base::phrase("\"{0}\" is not {1}", text, description));
+        fail(base::phrase("invalid value \"{0}\": expected {1}", text, description));
     }
     return read.value_or(0);
 }
@@ -131,15 +132,16 @@ Latency TokenReader::latency() {
     } else if (const auto value = readDuration(text)) {
         return Latency::constant(*value);
     }
-    fail(base::phrase("\"{0}\" is no latency such as 5ms, 1ms..5ms or 5ms~40%", text));
+    fail(base::phrase("invalid latency \"{0}\": expected a value such as 5ms, 1ms..5ms or 5ms~40%",
+                      text));
     return {};
 }
 
 HostId TokenReader::host() {
-    const std::string_view text = token(base::phrase("a node"));
+    const std::string_view text = token(base::phrase("a node name"));
     const HostId id = m_names.find(text);
     if (id == kNoHost) {
-        fail(base::phrase("there is no node \"{0}\"", text));
+        fail(base::phrase("unknown node \"{0}\"", text));
         return 1;
     }
     return id;
@@ -176,19 +178,19 @@ std::vector<HostId> TokenReader::hosts() {
         ++m_next;
     }
     if (all.empty()) {
-        fail(atEnd() ? base::phrase("a node is missing")
-                     : base::phrase("there is no node \"{0}\"", peek()));
+        fail(atEnd() ? base::phrase("unexpected end of line: expected a node name")
+                     : base::phrase("unknown node \"{0}\"", peek()));
         all.push_back(1);
     }
     return all;
 }
 
 base::Bytes TokenReader::hex() {
-    const std::string_view text = token(base::phrase("a key in hexadecimal"));
+    const std::string_view text = token(base::phrase("a hexadecimal key"));
     base::Bytes bytes;
     if (!base::fromHex(text, bytes) ||
         (bytes.size() != 16 && bytes.size() != 24 && bytes.size() != 32)) {
-        fail(base::phrase("a key is 16, 24 or 32 bytes in hexadecimal"));
+        fail(base::phrase("invalid key: expected 16, 24 or 32 bytes in hexadecimal"));
     }
     return bytes;
 }
@@ -201,8 +203,9 @@ std::optional<swim::State> TokenReader::state() {
             return state;
         }
     }
-    if (text != "gone") {
-        fail(base::phrase("\"{0}\" is none of alive, suspect, dead, left, gone", text));
+    if (text != "unlisted") {
+        fail(base::phrase("invalid state \"{0}\": expected alive, suspect, dead, left or unlisted",
+                          text));
     }
     return std::nullopt;
 }
@@ -215,7 +218,7 @@ void TokenReader::fail(base::Phrase message) {
 
 void TokenReader::expectEnd() {
     if (!atEnd()) {
-        fail(base::phrase("\"{0}\" is too much here", peek()));
+        fail(base::phrase("unexpected argument \"{0}\"", peek()));
     }
 }
 

@@ -52,7 +52,7 @@ bool readOptionValue(swim::Options& options, std::string_view name, TokenReader&
         if (name == key) {
             options.*member = reader.take("yes");
             if (!(options.*member) && !reader.take("no")) {
-                reader.fail(base::phrase("yes or no is missing"));
+                reader.fail(base::phrase("expected \"yes\" or \"no\""));
             }
             return true;
         }

@@ -76,8 +76,9 @@ void ScriptPlayer::checkPrediction(const Prediction& question) {
         if (choice.assertion && choice.correct) {
             check(choice.line, *choice.assertion);
         } else if (choice.assertion && !checkAssertion(m_cluster, m_history, *choice.assertion)) {
-            m_failures.push_back(
-                atLine(choice.line, base::phrase("this is so, and the choice is not \"right\"")));
+            m_failures.push_back(atLine(
+                choice.line,
+                base::phrase("the prediction is true, but its choice is not marked \"correct\"")));
         }
     }
 }

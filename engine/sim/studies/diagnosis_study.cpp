@@ -142,7 +142,7 @@ DiagnosisStudy runDiagnosisStudy(const DiagnosisStudyOptions& options,
         const double done = static_cast<double>(i) / static_cast<double>(total);
         if (options.quietOnly || (!options.cause && i % kIncidentsPerQuiet == 0)) {
             const std::size_t number = options.quietOnly ? i : i / kIncidentsPerQuiet;
-            progress(done, "quiet");
+            progress(done, "healthy");
             playQuiet({std::nullopt, options.seed + number, options.mode}, study);
         }
         if (causes.empty()) {

@@ -141,7 +141,7 @@ public:
           m_truth(m_env, incident.mode, m_detection + 2 * kPollRoundTime) {
         m_result.incident = incident;
         m_result.members = m_env.cluster().size();
-        m_env.logAction = [this](const std::string& text) { logLine("it happens: " + text); };
+        m_env.logAction = [this](const std::string& text) { logLine("action:     " + text); };
         m_env.log().setEventHandler([this](const events::EventRecord& record) { onEvent(record); });
     }
 
@@ -295,7 +295,7 @@ void IncidentRunner::applyRoutineAction(std::uint64_t kind) {
 }
 
 void IncidentRunner::startPolling() {
-    logLine("we come, and begin at " + std::to_string(m_env.seeds.size()) + " seeds");
+    logLine("polling started, seed addresses: " + std::to_string(m_env.seeds.size()));
     m_pollerId = m_env.cluster().attach(m_poller, kLocalAddress, [this] { drainPollerEvents(); });
     std::vector<std::string> seeds = m_env.seeds;
     if (m_result.incident.mode == AccessMode::Join) {
@@ -368,7 +368,7 @@ void IncidentRunner::scoreFindings(const std::vector<Finding>& findings) {
         const bool isTrue = m_truth.isAccurate(finding);
         const bool isNew = !m_activeFindings.contains(key);
         if (isNew) {
-            logLine(std::string("we say:     ") + (isTrue ? "" : "UNTRUE ") +
+            logLine(std::string("finding:    ") + (isTrue ? "" : "FALSE ") +
                     severityName(finding.severity) + " " + std::string(causeName(finding.cause)) +
                     ": " + finding.text.english());
             for (const auto& evidence : finding.evidence) {
@@ -378,7 +378,7 @@ void IncidentRunner::scoreFindings(const std::vector<Finding>& findings) {
         if (!isTrue && finding.severity != diagnosis::Severity::Info &&
             m_countedErrors.insert(key).second) {
             if (!isNew) {
-                logLine("UNTRUE now: " + key);
+                logLine("NOW FALSE:  " + key);
             }
             ++m_result.falseFindings;
         }
@@ -394,7 +394,7 @@ void IncidentRunner::scoreFindings(const std::vector<Finding>& findings) {
     }
     for (const std::string& key : m_activeFindings) {
         if (!active.contains(key)) {
-            logLine("no more:    " + key);
+            logLine("resolved:   " + key);
         }
     }
     m_activeFindings = std::move(active);
@@ -417,10 +417,10 @@ void IncidentRunner::scoreCause(const std::vector<Finding>& findings) {
     ++m_scoredTicks;
     if (findings.empty()) {
         if (!m_result.silent) {
-            logLine("SILENT:     nothing is said, as if all were well");
+            logLine("MISSED:     no finding during an active incident");
         }
         m_result.silent = true;
-        ++m_topFindingCounts["nothing"];
+        ++m_topFindingCounts["none"];
     } else if (matchesCause(findings.front())) {
         ++m_correctTicks;
     } else {
@@ -450,8 +450,8 @@ void IncidentRunner::scoreVerdicts(const diagnosis::ClusterStatus& status) {
         }
         if (!correct && m_wrongVerdicts.insert(name).second) {
             logLine("WRONG:      " + name + " is " + m_truth.actualStateName(host) +
-                    ", and we say " +
-                    (memberStatus == nullptr ? "nothing" : formatVerdict(*memberStatus)));
+                    ", but the verdict is " +
+                    (memberStatus == nullptr ? "none" : formatVerdict(*memberStatus)));
         } else if (correct) {
             m_wrongVerdicts.erase(name);
         }
@@ -525,7 +525,7 @@ IncidentResult IncidentRunner::run() {
     while (now() < m_endAt) {
         m_env.cluster().runFor(1s);
         if (m_scenario != nullptr && now() - 1s < m_scoringStart && now() >= m_scoringStart) {
-            logLine("from now on the diagnosis has to be right");
+            logLine("scoring started");
         }
         tick();
     }
@@ -536,11 +536,11 @@ IncidentResult IncidentRunner::run() {
 }  // namespace
 
 std::string Incident::name() const {
-    return cause ? std::string(causeName(*cause)) : "quiet";
+    return cause ? std::string(causeName(*cause)) : "healthy";
 }
 
 std::string Incident::reproCommand() const {
-    return "swimscope-node study diagnosis --explain --contact " +
+    return "swimscope-node study diagnosis --explain --mode " +
            std::string(events::accessModeName(mode)) + " --cause " + name() + " --seed " +
            std::to_string(seed) + " --incidents 1";
 }

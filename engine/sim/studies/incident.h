@@ -26,7 +26,7 @@ struct Incident {
     /// Its random seed, size and timing differ from those of every scored incident.
     bool training = false;
 
-    /// Returns the cause code, such as "dead", or "quiet" if there is no cause.
+    /// Returns the cause code, such as "dead", or "healthy" if there is no cause.
     std::string name() const;
     /// Returns the command line that reproduces the incident.
     std::string reproCommand() const;

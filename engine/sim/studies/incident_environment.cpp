@@ -23,7 +23,7 @@ void IncidentEnvironment::applyFault(const Fault& fault) {
         logAction(formatFault(fault, [this](HostId id) { return name(id); }));
     }
     if (const auto status = m_cluster.apply(fault); !status && logAction) {
-        logAction("  which was refused: " + status.error());
+        logAction("  failed: " + status.error());
     }
 }
 

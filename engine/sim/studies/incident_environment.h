@@ -36,9 +36,9 @@ public:
     base::Random& random() { return m_random; }
     const RunLog& log() const { return m_log; }
     RunLog& log() { return m_log; }
-    /// Returns the host's name, or "us" for an attached machine.
+    /// Returns the host's name, or "poller" for an attached machine.
     std::string name(HostId host) const {
-        return isAttached(host) ? "us" : m_cluster.host(host).name();
+        return isAttached(host) ? "poller" : m_cluster.host(host).name();
     }
 
     /// Logs and applies a fault.

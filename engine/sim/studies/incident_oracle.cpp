@@ -324,8 +324,8 @@ bool IncidentOracle::isVerdictCorrect(const HostHistory& history,
 }
 
 const char* IncidentOracle::actualStateName(HostId host) const {
-    static constexpr const char* kNames[] = {"something else", "alive", "unresponsive",
-                                             "dead",           "left",  "out of our sight"};
+    static constexpr const char* kNames[] = {"not scored", "alive", "unresponsive",
+                                             "dead",       "left",  "unobservable"};
     return kNames[static_cast<std::size_t>(m_hosts[indexOf(host)].state)];
 }
 

@@ -129,23 +129,27 @@ StudyResult runDisseminationStudy(const StudyOptions& options, const StudyProgre
     double done = 0;
 
     StudyResult result;
-    result.name = "spread";
+    result.name = "dissemination";
     result.settings = {{"timing", "lan, 3 peers every 200 ms, no push/pull, no probes"},
-                       {"formula", "1 / (1 + (n - 1) exp(-3 (1 - loss) t / 0.2 s))"},
-                       {"news per row", std::to_string(times) + ", times are medians"},
+                       {"model", "1 / (1 + (n - 1) exp(-3 (1 - loss) t / 0.2 s))"},
+                       {"updates per row", std::to_string(times) + " (times are medians)"},
                        {"seed", std::to_string(options.seed)}};
-    StudyTable table{
-        "Seconds until a share of the members knows",
-        {"members", "loss %", "50 %", "50 % by formula", "99 %", "99 % by formula",
-         "share at the end %", "messages per member", "99 %, fastest", "99 %, slowest"},
-        {}};
-    StudyChart curves{"Share that knows, without loss", "seconds", "share", false, false, {}};
+    StudyTable table{"Time to reach a given coverage (seconds)",
+                     {"nodes", "loss %", "50 %", "50 % (model)", "99 %", "99 % (model)",
+                      "final coverage %", "messages per node", "99 % (fastest)", "99 % (slowest)"},
+                     {}};
+    StudyChart curves{"Coverage over time without packet loss",
+                      "time (s)",
+                      "fraction of nodes",
+                      false,
+                      false,
+                      {}};
     const auto formulaTime = [&](std::size_t n, double loss, double share) {
         return SpreadFormula{n, fanOut, interval, loss}.secondsTo(share);
     };
     for (const std::size_t nodes : sizes) {
         for (const double loss : losses) {
-            progress(done++ / steps, std::to_string(nodes) + " members");
+            progress(done++ / steps, std::to_string(nodes) + " nodes");
             const SpreadTrials trials =
                 runTrials(nodes, loss, node.retransmitMult, options.seed, times);
             const std::vector<double> most = trials.timesToReach(0.99);
@@ -159,7 +163,7 @@ StudyResult runDisseminationStudy(const StudyOptions& options, const StudyProgre
                 continue;
             }
             StudyChart::Line measured{std::to_string(nodes), false, {}};
-            StudyChart::Line formula{std::to_string(nodes) + " by formula", true, {}};
+            StudyChart::Line formula{std::to_string(nodes) + " (model)", true, {}};
             for (double t = 0; t <= 2.5; t += 0.05) {
                 measured.points.emplace_back(t, trials.coverageAfter(t));
                 formula.points.emplace_back(
@@ -169,9 +173,9 @@ StudyResult runDisseminationStudy(const StudyOptions& options, const StudyProgre
             curves.lines.push_back(std::move(formula));
         }
     }
-    StudyTable limits{"The retransmit limit, " + std::to_string(middle) + " members",
-                      {"multiplier", "limit", "share at the end %, no loss",
-                       "share at the end %, 30 % loss", "messages per member, no loss"},
+    StudyTable limits{"Effect of the retransmit limit with " + std::to_string(middle) + " nodes",
+                      {"multiplier", "limit", "final coverage % (no loss)",
+                       "final coverage % (30 % loss)", "messages per node (no loss)"},
                       {}};
     for (const std::uint32_t multiplier : multipliers) {
         progress(done++ / steps, "retransmit multiplier " + std::to_string(multiplier));

@@ -195,30 +195,29 @@ StudyResult runLifeguardStudy(const StudyOptions& options, const StudyProgress& 
     StudyResult result;
     result.name = "lifeguard";
     result.settings = {
-        {"members", std::to_string(intervals.front().members)},
+        {"nodes", std::to_string(intervals.front().members)},
         {"timing",
-         "lan, suspicion multiplier 5 (alpha), maximum multiplier 6 (beta), 1 without "
+         "lan, suspicion multiplier (alpha) 5, maximum multiplier (beta) 6, or 1 without "
          "LHA-Suspicion"},
-        {"slow members",
-         "messages neither leave nor come in for a while, then flow, again and "
-         "again; timers go on"},
-        {"false positive", "a death reported by any member about one that was not slowed"},
+        {"slow nodes",
+         "all incoming and outgoing messages are blocked periodically; timers keep running"},
+        {"false positive", "any node marks a node dead that was not slowed"},
         {"runs per component", std::to_string(repeats * intervals.size())},
-        {"the paper",
-         "its ratio is 50 to 100; this one is larger, because the network here makes no false "
-         "positives of its own, the blocks are long and the gaps short, where plain SWIM fails "
-         "most, and each member that learns of a false death counts"},
+        {"note",
+         "The paper reports a ratio of 50 to 100. The ratio here is higher because the simulated "
+         "network causes no false positives, long blocks with short gaps are the worst case for "
+         "plain SWIM, and a false positive is counted at every node that receives it."},
         {"seed", std::to_string(options.seed)}};
     StudyTable positives{"False positives",
-                         {"component", "all", "% of SWIM", "at healthy members", "% of SWIM",
-                          "messages per member", "% of SWIM", "bytes per member"},
+                         {"component", "total", "% of SWIM", "at healthy nodes", "% of SWIM",
+                          "messages per node", "% of SWIM", "bytes per node"},
                          {}};
-    StudyTable latency{
-        "Seconds until a stopped member is declared dead",
-        {"component", "first, median", "first, 99 %", "all know, median", "all know, 99 %"},
-        {}};
+    StudyTable latency{"Time until a stopped node is declared dead (seconds)",
+                       {"component", "first node (median)", "first node (p99)",
+                        "all nodes (median)", "all nodes (p99)"},
+                       {}};
     StudyChart chart{
-        "False positives by slow members", "slow members", "false positives", true, true, {}};
+        "False positives by number of slow nodes", "slow nodes", "false positives", true, true, {}};
     for (std::size_t i = 0; i < std::size(kVariants); ++i) {
         const SlowRun& item = totals[i];
         const SlowRun& swim = totals.front();

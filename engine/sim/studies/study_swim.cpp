@@ -101,13 +101,14 @@ StudyResult runSwimStudy(const StudyOptions& options, const StudyProgress& progr
     result.settings = {{"timing", "lan, period 1 s"},
                        {"trials per size", std::to_string(target)},
                        {"seed", std::to_string(options.seed)}};
-    StudyTable table{"First detection in periods, and messages",
-                     {"members", "mean periods", "e/(e-1)", "99 % periods", "longest", "bound 2n-1",
-                      "messages per member and period"},
+    StudyTable table{"Time to first detection (protocol periods) and message load",
+                     {"nodes", "mean", "e/(e-1)", "p99", "maximum", "bound 2n-1",
+                      "messages per node per period"},
                      {}};
-    StudyChart detection{"Periods to the first detection", "members", "periods", true, false, {}};
+    StudyChart detection{"Time to first detection", "nodes", "protocol periods", true, false, {}};
     detection.lines = {{"measured", false, {}}, {"e/(e-1)", true, {}}};
-    StudyChart traffic{"Messages per member and period", "members", "messages", true, false, {}};
+    StudyChart traffic{
+        "Messages per node per protocol period", "nodes", "messages", true, false, {}};
     traffic.lines = {{"measured", false, {}}, {"ping and ack", true, {}}};
     double done = 0;
     for (const std::size_t nodes : sizes) {
@@ -119,7 +120,7 @@ StudyResult runSwimStudy(const StudyOptions& options, const StudyProgress& progr
                            options.seed + 7919 * run, periods);
             progress((done + static_cast<double>(periods.size()) / static_cast<double>(target)) /
                          static_cast<double>(sizes.size()),
-                     std::to_string(nodes) + " members");
+                     std::to_string(nodes) + " nodes");
         }
         ++done;
         const double mean = computeMean(periods);

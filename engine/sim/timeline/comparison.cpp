@@ -19,7 +19,8 @@ base::Status validateOptions(const OptionMap& options) {
     for (const auto& [name, value] : options) {
         const std::string line = name + value;
         if (line.find_first_of(" \t\r\n#") != std::string::npos) {
-            return base::Error{base::phrase("an option is one word, and so is its value")};
+            return base::Error{
+                base::phrase("option names and values cannot contain whitespace or \"#\"")};
         }
         if (const auto read = readScript(optionLine(name, value)); !read) {
             return base::Error{withoutLine(read.error().phrase())};
@@ -62,7 +63,7 @@ base::Result<std::shared_ptr<const Script>> withOptions(std::string_view script,
                                                         const ScriptOverrides& overrides,
                                                         const OptionMap& options) {
     if (options.empty()) {
-        return base::Error{base::phrase("say which option shall be different")};
+        return base::Error{base::phrase("specify at least one option to compare")};
     }
     if (auto status = validateOptions(options); !status) {
         return base::Error{status.error()};

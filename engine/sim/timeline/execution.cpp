@@ -13,13 +13,14 @@ namespace {
 base::Result<LabAction> roundTripAction(const LabAction& action) {
     const std::string text = formatAction(action);
     if (text.find('\n') != std::string::npos) {
-        return base::Error{base::phrase("the text of a message is one line here")};
+        return base::Error{base::phrase("the message text must be a single line")};
     }
     auto read = readAction(text);
     if (!read || formatAction(*read) != text) {
         return base::Error{
-            base::phrase("\"{0}\" cannot be written down: {1}", text,
-                         read ? base::phrase("it reads differently") : read.error().phrase())};
+            base::phrase("cannot record the action \"{0}\": {1}", text,
+                         read ? base::phrase("it cannot be represented exactly in script syntax")
+                              : read.error().phrase())};
     }
     return read;
 }
@@ -70,7 +71,8 @@ void Execution::replayAction() {
     }
     if (next.position != position()) {
         m_problems.push_back(
-            base::phrase("\"{0}\" has no such place in this run", formatAction(next.action)));
+            base::phrase("cannot replay \"{0}\": its recorded position does not occur in this run",
+                         formatAction(next.action)));
     } else if (const auto status = m_cluster.applyAction(next.action); !status) {
         m_problems.push_back(
             base::phrase("\"{0}\": {1}", formatAction(next.action), status.error().phrase()));
@@ -120,8 +122,7 @@ bool Execution::advance(const RunGoal& goal, std::uint64_t budget) {
 
 base::Status Execution::applyAction(const LabAction& action) {
     if (m_appliedCount >= kMaxLabActions) {
-        return base::Error{base::phrase(
-            "there were {0} interventions in this run, which is all it remembers", kMaxLabActions)};
+        return base::Error{base::phrase("a run supports at most {0} actions", kMaxLabActions)};
     }
     auto written = roundTripAction(action);
     if (!written) {

@@ -25,18 +25,18 @@ struct ActionWriter {
 LabAction readFaultAction(TokenReader& reader) {
     std::vector<Fault> faults = readFaults(reader);
     if (faults.size() != 1 && !reader.error()) {
-        reader.fail(base::phrase("one intervention is about one host"));
+        reader.fail(base::phrase("an action can target only one node"));
     }
     return faults.empty() ? LabAction(Fault(Heal{})) : LabAction(std::move(faults.front()));
 }
 
 LabAction readAnyAction(TokenReader& reader) {
     if (reader.take("drop")) {
-        return DropMessage{reader.number(base::phrase("the serial number of a message"))};
+        return DropMessage{reader.number(base::phrase("a packet ID"))};
     }
     if (reader.take("delay")) {
         DelayMessage delay;
-        delay.serial = reader.number(base::phrase("the serial number of a message"));
+        delay.serial = reader.number(base::phrase("a packet ID"));
         delay.delay = reader.duration();
         return delay;
     }

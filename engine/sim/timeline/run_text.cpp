@@ -21,17 +21,17 @@ std::string formatPosition(const RunPosition& position) {
 
 RunPosition readPosition(TokenReader& reader) {
     RunPosition position;
-    position.steps = reader.number(base::phrase("a number of events"));
+    position.steps = reader.number(base::phrase("an event count"));
     position.at = base::Instant{reader.duration()};
     return position;
 }
 
 std::uint64_t readHash(TokenReader& reader) {
-    const std::string_view text = reader.token(base::phrase("a hash"));
+    const std::string_view text = reader.token(base::phrase("a trace hash"));
     std::uint64_t hash = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), hash, 16);
     if (text.size() != 16 || error != std::errc{} || end != text.data() + text.size()) {
-        reader.fail(base::phrase("a hash is 16 hexadecimal digits"));
+        reader.fail(base::phrase("invalid trace hash: expected 16 hexadecimal digits"));
     }
     return hash;
 }
@@ -42,11 +42,13 @@ public:
 
     base::Result<SavedRun> read() {
         if (m_rest.size() > kMaxRunBytes) {
-            return base::Error{atLine(1, base::phrase("a saved run is at most 4 MiB"))};
+            return base::Error{
+                atLine(1, base::phrase("the saved run exceeds the size limit of 4 MiB"))};
         }
         if (nextLine() != kFirstLine) {
-            return base::Error{
-                atLine(1, base::phrase("a saved run begins with \"{0}\"", kFirstLine))};
+            return base::Error{atLine(
+                1,
+                base::phrase("not a saved run: expected \"{0}\" as the first line", kFirstLine))};
         }
         while (!m_rest.empty()) {
             const std::string_view line = nextLine();
@@ -57,8 +59,7 @@ public:
                 return base::Error{atLine(m_line, *error)};
             }
         }
-        return base::Error{atLine(
-            m_line, base::phrase("the line \"script\" is missing, with the script below it"))};
+        return base::Error{atLine(m_line, base::phrase("missing \"script\" section"))};
     }
 
 private:
@@ -79,18 +80,18 @@ private:
         if (reader.atEnd() || reader.peek().starts_with('#')) {
             return std::nullopt;
         }
-        if (reader.take("intervention") || reader.take("poke")) {
+        if (reader.take("action")) {
             return readRecordedAction(reader);
         }
         if (reader.take("name")) {
             m_run.name = reader.rest();
         } else if (reader.take("nodes")) {
-            m_run.overrides.nodes = reader.number(base::phrase("a number of nodes"));
+            m_run.overrides.nodes = reader.number(base::phrase("a node count"));
             if (*m_run.overrides.nodes < 1 || *m_run.overrides.nodes > kMaxHosts) {
-                reader.fail(base::phrase("a cluster has 1 to {0} nodes", kMaxHosts));
+                reader.fail(base::phrase("the node count must be between 1 and {0}", kMaxHosts));
             }
         } else if (reader.take("seed")) {
-            m_run.overrides.seed = reader.number(base::phrase("a seed"));
+            m_run.overrides.seed = reader.number(base::phrase("a random seed"));
         } else if (reader.take("end")) {
             m_run.end = readPosition(reader);
             m_hasEnd = true;
@@ -98,7 +99,7 @@ private:
             m_run.hash = readHash(reader);
             m_hasHash = true;
         } else {
-            return base::phrase("no line of a saved run begins with \"{0}\"", reader.peek());
+            return base::phrase("unknown keyword \"{0}\"", reader.peek());
         }
         reader.expectEnd();
         return reader.error();
@@ -111,11 +112,11 @@ private:
             return reader.error();
         }
         if (m_run.actions.size() >= kMaxLabActions) {
-            return base::phrase("a run has at most {0} interventions", kMaxLabActions);
+            return base::phrase("a run supports at most {0} actions", kMaxLabActions);
         }
         if (!m_run.actions.empty() && (position.steps < m_run.actions.back().position.steps ||
                                        position.at < m_run.actions.back().position.at)) {
-            return base::phrase("interventions stand in the order in which they were done");
+            return base::phrase("actions must be in chronological order");
         }
         auto action = readAction(text);
         if (!action) {
@@ -128,8 +129,8 @@ private:
     base::Result<SavedRun> finish() {
         if (!m_hasEnd || !m_hasHash) {
             return base::Error{
-                atLine(m_line, m_hasEnd ? base::phrase("above this line \"hash\" is missing")
-                                        : base::phrase("above this line \"end\" is missing"))};
+                atLine(m_line, m_hasEnd ? base::phrase("missing \"hash\" line before the script")
+                                        : base::phrase("missing \"end\" line before the script"))};
         }
         m_run.script = std::string(m_rest);
         // Pad with empty lines so that error line numbers count from the top of the file.
@@ -165,8 +166,8 @@ std::string writeRun(const SavedRun& run) {
         text += "seed " + std::to_string(*run.overrides.seed) + "\n";
     }
     for (const RecordedAction& action : run.actions) {
-        text += "intervention " + formatPosition(action.position) + " " +
-                formatAction(action.action) + "\n";
+        text +=
+            "action " + formatPosition(action.position) + " " + formatAction(action.action) + "\n";
     }
     text += "end " + formatPosition(run.end) + "\nhash " + formatHash(run.hash) + "\nscript\n";
     return text + run.script;

@@ -32,14 +32,14 @@ struct SavedRun {
 ///     swimscope run 1
 ///     name kill n-0003 at 12.500 s
 ///     seed 7
-///     intervention 5123 12.5s kill n-0003
+///     action 5123 12.5s kill n-0003
 ///     end 9871 60s
 ///     hash 0123456789abcdef
 ///     script
 ///     nodes 50
 ///     ...
 ///
-/// The "intervention" and "end" lines give the event count and the virtual time.
+/// The "action" and "end" lines give the event count and the virtual time.
 std::string writeRun(const SavedRun& run);
 
 /// Parses the output of writeRun(). Errors, including those in the embedded script, start with

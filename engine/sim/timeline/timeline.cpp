@@ -62,7 +62,7 @@ bool Timeline::canGoForward(BranchId branch, const RunGoal& goal) const {
 
 base::Status Timeline::seek(BranchId branch, const RunGoal& goal) {
     if (!hasBranch(branch)) {
-        return base::Error{base::phrase("there is no branch {0}", branch)};
+        return base::Error{base::phrase("branch {0} does not exist", branch)};
     }
     cancelSeek();
     PendingSeek seek{branch, goal, nullptr, m_run->position()};
@@ -148,7 +148,7 @@ base::Status Timeline::applyAction(const LabAction& action) {
     const bool futureKnown =
         m_run->position() < current.end || m_run->appliedCount() < current.actions.size();
     if (futureKnown && m_branches.size() >= kMaxBranches) {
-        return base::Error{base::phrase("a lab remembers {0} branches", kMaxBranches)};
+        return base::Error{base::phrase("a lab supports at most {0} branches", kMaxBranches)};
     }
     if (auto status = m_run->applyAction(action); !status) {
         return status;
@@ -166,7 +166,7 @@ base::Status Timeline::applyAction(const LabAction& action) {
 base::Status Timeline::undo() {
     cancelSeek();
     if (!canUndo()) {
-        return base::Error{base::phrase("nothing has been done here that could be undone")};
+        return base::Error{base::phrase("nothing to undo")};
     }
     const std::size_t last = m_run->appliedCount() - 1;
     const RecordedAction undone = m_run->actions()[last];
@@ -175,7 +175,7 @@ base::Status Timeline::undo() {
     BranchId without = findBranch(before);
     if (without == kNoBranch) {
         if (m_branches.size() >= kMaxBranches) {
-            return base::Error{base::phrase("a lab remembers {0} branches", kMaxBranches)};
+            return base::Error{base::phrase("a lab supports at most {0} branches", kMaxBranches)};
         }
         without = addBranch(makeBranchName("without ", undone), before);
         at(without).fork = undone.position;
@@ -188,7 +188,7 @@ base::Status Timeline::undo() {
 base::Status Timeline::redo() {
     cancelSeek();
     if (!canRedo()) {
-        return base::Error{base::phrase("nothing has been undone that could be done again")};
+        return base::Error{base::phrase("nothing to redo")};
     }
     const auto [branch, position] = m_undone.back();
     m_undone.pop_back();
@@ -197,10 +197,10 @@ base::Status Timeline::redo() {
 
 base::Status Timeline::rename(BranchId branch, std::string name) {
     if (!hasBranch(branch)) {
-        return base::Error{base::phrase("there is no branch {0}", branch)};
+        return base::Error{base::phrase("branch {0} does not exist", branch)};
     }
     if (name.empty() || name.find('\n') != std::string::npos) {
-        return base::Error{base::phrase("the name of a branch is one line")};
+        return base::Error{base::phrase("the branch name must be a single non-empty line")};
     }
     at(branch).name = std::move(name);
     return {};

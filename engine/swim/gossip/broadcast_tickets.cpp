@@ -26,12 +26,11 @@ BroadcastCoverage computeCoverage(const MemberTable& table, Slot self,
 
 base::Phrase describeCoverage(const BroadcastCoverage& coverage) {
     if (coverage.peers == 0) {
-        return base::phrase("there is nobody else to tell");
+        return base::phrase("No peers to send to");
     }
     return coverage.sentTo == coverage.peers
-               ? base::counted(coverage.peers, "sent to {0} other member, the only one",
-                               "sent to all {0} other members")
-               : base::phrase("sent to {0} of {1} other members", coverage.sentTo, coverage.peers);
+               ? base::counted(coverage.peers, "Sent to {0} peer", "Sent to all {0} peers")
+               : base::phrase("Sent to {0} of {1} peers", coverage.sentTo, coverage.peers);
 }
 
 /// Returns the text `sent`, extended by a statement of whether the recipients relay the broadcast
@@ -39,11 +38,11 @@ base::Phrase describeCoverage(const BroadcastCoverage& coverage) {
 base::Phrase describeRelaying(const base::Phrase& sent, RelayedBy relayedBy) {
     switch (relayedBy) {
         case RelayedBy::None:
-            return base::phrase("{0}; memberlist does not pass it on", sent);
+            return base::phrase("{0} (not relayed by memberlist)", sent);
         case RelayedBy::Swimscope:
-            return base::phrase("{0}; only nodes of Swimscope pass it on", sent);
+            return base::phrase("{0} (relayed only by Swimscope nodes)", sent);
         case RelayedBy::All:
-            return base::phrase("{0}, and these pass it on", sent);
+            return base::phrase("{0} (relayed by the recipients)", sent);
     }
     return sent;
 }
@@ -56,7 +55,7 @@ CommandResult makeResult(const BroadcastQueue::TicketUpdate& update,
         0, update.finished, /*ok=*/true, describeCoverage(coverage), std::nullopt, coverage};
     if (update.replaced) {
         result.ok = false;
-        result.text = base::phrase("dropped from the full queue; {0}", result.text);
+        result.text = base::phrase("Dropped because the broadcast queue is full. {0}", result.text);
     } else if (update.finished && !reachedAll) {
         result.ok = relayedBy != RelayedBy::None;
         result.text = describeRelaying(describeCoverage(coverage), relayedBy);
@@ -114,11 +113,11 @@ void BroadcastTickets::handleUpdate(const BroadcastQueue::TicketUpdate& update,
 void BroadcastTickets::finish(const PendingCommand& pending) {
     const base::Duration elapsed = m_core.now - pending.startedAt;
     if (pending.purpose == Purpose::Leave) {
-        m_core.emitResult(pending.command, true, base::phrase("left; the others have been told"),
-                          elapsed);
+        m_core.emitResult(pending.command, true,
+                          base::phrase("Left the cluster and notified peers"), elapsed);
     } else if (pending.purpose == Purpose::Update) {
         m_core.emitResult(pending.command, true,
-                          base::phrase("announced with incarnation {0}", m_core.incarnation),
+                          base::phrase("Update broadcast with incarnation {0}", m_core.incarnation),
                           elapsed);
     }
 }
@@ -133,8 +132,8 @@ void BroadcastTickets::handleTimeout(Ticket ticket) {
     const bool leaving = pending.purpose == Purpose::Leave;
     m_core.emitResult(
         pending.command, false,
-        leaving ? base::phrase("left, but the timeout came before the others were all told")
-                : base::phrase("announced, but the timeout came before the others were all told"),
+        leaving ? base::phrase("Left the cluster, but timed out before all peers were notified")
+                : base::phrase("Updated, but timed out before all peers were notified"),
         m_core.now - pending.startedAt);
 }
 

@@ -51,8 +51,9 @@ void StateUpdater::handleAlive(Slot row, const AliveUpdate& update, const base::
         return;
     }
     if (!areVersionsValid(update.vsn)) {
-        return m_core.reject(source, base::phrase("alive about '{0}' with unusable versions ({1})",
-                                                  update.node, base::toHex(update.vsn)));
+        return m_core.reject(
+            source, base::phrase("alive message for \"{0}\" has invalid protocol versions ({1})",
+                                 update.node, base::toHex(update.vsn)));
     }
     if (!checkSizeLimits(update, row, source) || isVetoed(update, source) ||
         !checkAddressAllowed(verdict, update, source)) {
@@ -88,15 +89,15 @@ bool StateUpdater::checkSizeLimits(const AliveUpdate& update, Slot row,
     }
     const auto refused = [&](const base::Phrase& reason) {
         m_core.reject(source,
-                      base::phrase("'{0}' was refused: {1}",
+                      base::phrase("node \"{0}\" rejected: {1}",
                                    base::truncateText(update.node, kMaxLoggedName), reason));
         return false;
     };
     if (update.node.size() > kMaxNameBytes) {
-        return refused(base::phrase("its name is too long"));
+        return refused(base::phrase("name too long"));
     }
     if (update.meta.size() > kMaxPeerMetaBytes) {
-        return refused(base::phrase("its metadata is too long"));
+        return refused(base::phrase("metadata too large"));
     }
     const std::size_t before =
         row == MemberTable::kNone
@@ -104,7 +105,7 @@ bool StateUpdater::checkSizeLimits(const AliveUpdate& update, Slot row,
             : m_core.table.identity(row).name().size() + m_core.table.identity(row).meta().size();
     const std::size_t after = update.node.size() + update.meta.size();
     if (after > before && m_core.table.wireSize() + after - before > kMaxTableBytes) {
-        return refused(base::phrase("the table holds too many bytes"));
+        return refused(base::phrase("member list size limit exceeded"));
     }
     return true;
 }
@@ -117,12 +118,12 @@ bool StateUpdater::isVetoed(const AliveUpdate& update, const base::Endpoint& sou
                         update.incarnation, State::Alive};
     std::optional<base::Phrase> reason;
     if (update.vsn.size() < 6) {
-        reason = base::phrase("it announces no versions");
+        reason = base::phrase("missing protocol versions");
     } else if (auto veto = m_core.delegate.vetoAlive(peer)) {
         reason = base::verbatim(*veto);
     }
     if (reason) {
-        m_core.reject(source, base::phrase("'{0}' was refused: {1}", update.node, *reason));
+        m_core.reject(source, base::phrase("node \"{0}\" rejected: {1}", update.node, *reason));
     }
     return reason.has_value();
 }
@@ -139,14 +140,15 @@ bool StateUpdater::checkAddressAllowed(AliveAction verdict, const AliveUpdate& u
         m_core.table.identity(row).address().isSameAddress({update.addr, update.port})) {
         return true;
     }
-    m_core.reject(source, base::phrase("'{0}' was refused: {1} is not an allowed address",
+    m_core.reject(source, base::phrase("node \"{0}\" rejected: {1} is not in the allowlist",
                                        update.node, update.addr.toString()));
     return false;
 }
 
 Slot StateUpdater::insertRow(const AliveUpdate& update, const base::Endpoint& source) {
     if (m_core.table.size() >= kMaxMembers) {
-        m_core.reject(source, base::phrase("'{0}' was refused: the table is full", update.node));
+        m_core.reject(source,
+                      base::phrase("node \"{0}\" rejected: the member list is full", update.node));
         return MemberTable::kNone;
     }
     const Slot row = m_core.table.insert(makeIdentityView(update, parseVersions(update.vsn)),
@@ -243,9 +245,11 @@ bool StateUpdater::checkSuspecterName(std::string_view node, std::string_view fr
     if (from.size() <= kMaxNameBytes) {
         return true;
     }
-    m_core.reject(m_core.source,
-                  base::phrase("accusation of '{0}' by a name of {1} bytes",
-                               base::truncateText(node, kMaxLoggedName), from.size()));
+    m_core.reject(
+        m_core.source,
+        base::phrase(
+            "suspect or dead message for \"{0}\" dropped: sender name too long ({1} bytes)",
+            base::truncateText(node, kMaxLoggedName), from.size()));
     return false;
 }
 

@@ -195,7 +195,7 @@ void Prober::handlePingTimeout(std::uint32_t seqNo) {
     if (found != m_appPings.end()) {
         const AppPing ping = std::move(found->second);
         m_appPings.erase(found);
-        m_core.emitResult(ping.command, false, base::phrase("no response from {0}", ping.node));
+        m_core.emitResult(ping.command, false, base::phrase("No response from {0}", ping.node));
     }
 }
 
@@ -203,7 +203,7 @@ void Prober::relay(const wire::IndirectPing& request, const base::Endpoint& targ
                    const base::Endpoint& requester) {
     if (m_relays.size() >= kMaxRelays) {
         return m_core.reject(m_core.source,
-                             base::phrase("indirect ping dropped: too many are under way"));
+                             base::phrase("indirect ping dropped: too many pending requests"));
     }
     const std::uint32_t seqNo = m_core.nextSeqNo();
     m_relays.insert_or_assign(seqNo, Relay{requester, request.seqNo, request.nack});
@@ -234,7 +234,7 @@ void Prober::handleAck(std::uint32_t seqNo, base::BytesView payload) {
         const base::Duration elapsed = m_core.now - ping.sentAt;
         m_core.emit(
             ProbeAnswered{ping.node, ProbeKind::Application, elapsed, base::toBytes(payload)});
-        return m_core.emitResult(ping.command, true, base::phrase("answer from {0}", ping.node),
+        return m_core.emitResult(ping.command, true, base::phrase("Ack from {0}", ping.node),
                                  elapsed);
     }
     if (const auto found = m_relays.find(seqNo); found != m_relays.end()) {
@@ -265,9 +265,9 @@ void Prober::handleSendFailure(const base::Endpoint& to, const io::NetworkError&
     for (auto it = m_appPings.begin(); it != m_appPings.end();) {
         if (it->second.to == to) {
             m_core.timers.cancel({TimerKind::AppPing, it->first});
-            m_core.emitResult(it->second.command, false,
-                              base::phrase("the ping to {0} could not be sent: {1}",
-                                           it->second.node, error.reason));
+            m_core.emitResult(
+                it->second.command, false,
+                base::phrase("Cannot send a ping to {0}: {1}", it->second.node, error.reason));
             it = m_appPings.erase(it);
         } else {
             ++it;

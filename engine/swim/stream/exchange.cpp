@@ -50,35 +50,36 @@ base::Phrase Exchange::describeFault() const {
     const std::string peer = m_peer.toString();
     switch (m_decoder->fault()) {
         case wire::StreamFault::Undecryptable:
-            return base::phrase("wrong key: {0} is encrypted with a key that we do not have", peer);
+            return base::phrase("key mismatch: {0} uses a gossip key that is not installed", peer);
         case wire::StreamFault::EncryptedWithoutKey:
-            return base::phrase("{0} is encrypted, and we have no key", peer);
+            return base::phrase("{0} uses encryption, but no gossip key is configured", peer);
         case wire::StreamFault::NotEncrypted:
-            return base::phrase("{0} is not encrypted, but we have a key", peer);
+            return base::phrase("{0} does not use encryption, but a gossip key is configured",
+                                peer);
         case wire::StreamFault::BadLabel:
-            return base::phrase("{0} belongs to a cluster with another label", peer);
+            return base::phrase("{0} uses a different cluster label", peer);
         case wire::StreamFault::Truncated:
             if (m_decoder->received() == 0) {
                 return base::phrase(
-                    "{0} closed the connection without an answer (another label, or "
-                    "no memberlist?)",
+                    "{0} closed the connection without a response (possibly a label mismatch or "
+                    "not a memberlist port)",
                     peer);
             }
-            return base::phrase("{0} closed the connection in the middle of its message", peer);
+            return base::phrase("{0} closed the connection before the message was complete", peer);
         case wire::StreamFault::BadCompress:
         case wire::StreamFault::BadMessage:
         case wire::StreamFault::UnknownType:
         case wire::StreamFault::TooLarge:
             break;
     }
-    return base::phrase("{0} sent something unreadable: {1}", peer, m_decoder->reason());
+    return base::phrase("invalid message from {0}: {1}", peer, m_decoder->reason());
 }
 
 base::Phrase Exchange::describeConnectionError(const base::LocalizedText& reason) const {
     if (!m_opened) {
-        return base::phrase("could not reach {0}: {1}", m_peer.toString(), reason);
+        return base::phrase("cannot connect to {0}: {1}", m_peer.toString(), reason);
     }
-    return base::phrase("the connection with {0} broke: {1}", m_peer.toString(), reason);
+    return base::phrase("connection to {0} failed: {1}", m_peer.toString(), reason);
 }
 
 }  // namespace swimscope::swim

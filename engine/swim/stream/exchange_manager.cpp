@@ -109,9 +109,10 @@ void ExchangeManager::handleAccepted(io::ExchangeId id, const base::Endpoint& fr
     ++m_core.counters.streamsIn;
     if (!m_core.started || m_inbound >= kMaxInboundStreams) {
         m_core.actions.emplace_back(io::CloseStream{id});
-        m_core.reject(from, m_core.started
-                                ? base::phrase("stream closed: too many are open")
-                                : base::phrase("stream closed: the node has not been started"));
+        m_core.reject(from,
+                      m_core.started
+                          ? base::phrase("TCP connection closed: too many open connections")
+                          : base::phrase("TCP connection closed: the node has not been started"));
     } else {
         ++m_inbound;
         m_exchanges.emplace(id, Exchange::inbound(id, from, m_core.security));
@@ -152,8 +153,9 @@ void ExchangeManager::handleData(io::ExchangeId id, base::BytesView bytes) {
     if (exchange->kind() == Exchange::Kind::Inbound) {
         m_inboundBytes += exchange->decoder().received() - before;
         if (m_inboundBytes > kMaxInboundBytes && progress == Progress::NeedMore) {
-            m_core.reject(exchange->peer(),
-                          base::phrase("stream closed: unfinished streams hold too many bytes"));
+            m_core.reject(
+                exchange->peer(),
+                base::phrase("TCP connection closed: incomplete messages exceed the buffer limit"));
             return close(id);
         }
         if (!admitPushPull(*exchange)) {
@@ -181,9 +183,9 @@ bool ExchangeManager::admitPushPull(Exchange& exchange) {
     }
     if (m_servedPushPulls >= kMaxServedPushPulls) {
         ++m_core.counters.pushPullsRefused;
-        m_core.reject(exchange.peer(),
-                      base::phrase("push/pull closed without an answer: {0} are being served",
-                                   m_servedPushPulls));
+        m_core.reject(
+            exchange.peer(),
+            base::phrase("push/pull rejected: {0} are already in progress", m_servedPushPulls));
         return false;
     }
     ++m_servedPushPulls;
@@ -197,8 +199,9 @@ void ExchangeManager::handleEnded(io::ExchangeId id) {
         return;
     }
     if (exchange->kind() == Exchange::Kind::UserMessage && exchange->decoder().received() == 0) {
-        completeUserMessage(*exchange, exchange->opened(),
-                            base::phrase("the peer closed the stream cleanly"));
+        m_core.emitResult(
+            exchange->command(), exchange->opened(),
+            base::phrase("Sent to {0} (TCP, {1} B)", exchange->node(), exchange->length()));
         close(id);
     } else {
         handleProgress(*exchange, exchange->decoder().endOfInput());
@@ -238,7 +241,8 @@ void ExchangeManager::handleRequest(Exchange& exchange) {
             ++m_core.counters.misdirectedPings;
         }
     } else {
-        m_core.reject(exchange.peer(), base::phrase("a stream that asks nothing"));
+        m_core.reject(exchange.peer(),
+                      base::phrase("unexpected message type on an inbound TCP connection"));
     }
     close(exchange.id());
 }
@@ -248,7 +252,7 @@ void ExchangeManager::handleResponse(Exchange& exchange) {
     const auto id = exchange.id();
     if (const auto* err = std::get_if<wire::Err>(&message)) {
         failOutbound(exchange,
-                     base::phrase("{0} answered with an error: {1}", exchange.peer().toString(),
+                     base::phrase("{0} returned an error: {1}", exchange.peer().toString(),
                                   base::truncateText(err->error, kMaxReasonBytes)));
     } else if (const auto* ack = std::get_if<wire::Ack>(&message);
                ack != nullptr && exchange.kind() == Exchange::Kind::TcpPing) {
@@ -260,7 +264,7 @@ void ExchangeManager::handleResponse(Exchange& exchange) {
         mergeResponse(exchange, *answer, measure(exchange, *answer));
     } else {
         failOutbound(exchange,
-                     base::phrase("{0} answered with something else", exchange.peer().toString()));
+                     base::phrase("unexpected response from {0}", exchange.peer().toString()));
     }
     // If this exchange belongs to a join, the calls above may have opened a new exchange with the
     // next seed. Close only the current exchange.
@@ -306,16 +310,17 @@ void ExchangeManager::handleTimeout(io::ExchangeId id) {
                                " ms";
     if (exchange->kind() == Exchange::Kind::Inbound) {
         ++m_core.counters.streamFaults;
-        m_core.reject(exchange->peer(),
-                      base::phrase("stream closed: nothing complete came within {0}", waited));
+        m_core.reject(
+            exchange->peer(),
+            base::phrase("TCP connection closed: no complete message within {0}", waited));
     } else if (exchange->kind() == Exchange::Kind::UserMessage && exchange->opened()) {
-        completeUserMessage(*exchange, /*ok=*/false,
-                            base::phrase("but the peer did not close the stream within {0}, so it "
-                                         "may not have read it",
-                                         waited));
+        m_core.emitResult(exchange->command(), /*ok=*/false,
+                          base::phrase("Sent to {0} (TCP, {1} B), but the peer did not close the "
+                                       "connection within {2} and may not have read the message",
+                                       exchange->node(), exchange->length(), waited));
     } else {
         failOutbound(*exchange, exchange->describeConnectionError(
-                                    base::phrase("no answer within {0}", waited)));
+                                    base::phrase("no response within {0}", waited)));
     }
     close(id);
 }
@@ -329,20 +334,13 @@ void ExchangeManager::failOutbound(Exchange& exchange, const base::LocalizedText
         case Exchange::Kind::UserMessage:
             return m_core.emitResult(
                 exchange.command(), false,
-                base::phrase("not delivered to {0}: {1}", exchange.node(), reason));
+                base::phrase("Cannot send to {0}: {1}", exchange.node(), reason));
         case Exchange::Kind::PushPull:
             if (exchange.join() != 0) {
                 return m_listener.onJoinFailed(exchange.join(), reason);
             }
             return m_core.reject(exchange.peer(), reason);
     }
-}
-
-void ExchangeManager::completeUserMessage(const Exchange& exchange, bool ok,
-                                          const base::Phrase& detail) {
-    m_core.emitResult(
-        exchange.command(), ok,
-        base::phrase("written to {0}, {1} bytes; {2}", exchange.node(), exchange.length(), detail));
 }
 
 void ExchangeManager::sendTable(io::ExchangeId id, bool join) {
@@ -361,8 +359,8 @@ void ExchangeManager::handlePayload(io::ExchangeId id, const io::PayloadRef& han
     }
     m_core.counters.streamBytesIn += state->size();
     if (!m_state.exchangesTables() || state->table.pools() != m_core.table.pools()) {
-        m_core.reject(exchange->peer(),
-                      base::phrase("stream closed: it carries a table, and we read bytes"));
+        m_core.reject(exchange->peer(), base::phrase("TCP connection closed: received an in-memory "
+                                                     "member list instead of encoded data"));
     } else if (exchange->kind() == Exchange::Kind::Inbound) {
         sendTable(id, state->join);
         mergeRequest(*exchange, *state, state->join, measure(*state));
@@ -380,7 +378,7 @@ void ExchangeManager::mergeRequest(Exchange& exchange, const State& remote, bool
     m_core.counters.sizeRemote = size.wire;
     if (const auto status = m_state.merge(remote, join, exchange.peer()); !status) {
         return m_core.reject(exchange.peer(),
-                             base::phrase("push/pull refused: {0}", status.error().phrase()));
+                             base::phrase("push/pull rejected: {0}", status.error().phrase()));
     }
     m_core.emit(
         PushPullDone{exchange.peer(), /*initiated=*/false, join, size.nodes, size.userState});
@@ -393,7 +391,7 @@ void ExchangeManager::mergeResponse(Exchange& exchange, const State& remote,
     m_core.counters.sizeRemote = size.wire;
     if (const auto status = m_state.merge(remote, join != 0, exchange.peer()); !status) {
         return failOutbound(
-            exchange, base::phrase("push/pull with {0} refused: {1}", exchange.peer().toString(),
+            exchange, base::phrase("push/pull with {0} rejected: {1}", exchange.peer().toString(),
                                    status.error().phrase()));
     }
     m_state.checkNameConflict(remote);

@@ -73,7 +73,6 @@ private:
     void handleDecodeFailure(Exchange& exchange);
     /// Reports an outbound exchange that ended without a usable response.
     void failOutbound(Exchange& exchange, const base::LocalizedText& reason);
-    void completeUserMessage(const Exchange& exchange, bool ok, const base::Phrase& detail);
 
     NodeCore& m_core;
     StateExchange& m_state;

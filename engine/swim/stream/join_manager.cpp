@@ -8,7 +8,7 @@ void JoinManager::start(CommandId id, Join command) {
     if (m_core.hasLeft) {
         return m_core.emitResult(
             id, false,
-            base::phrase("we have left; a node that left joins again only by a new start"));
+            base::phrase("Cannot join: the local node has left and must be restarted first"));
     }
     const std::uint64_t join = ++m_lastJoinId;
     JoinPlan plan(std::move(command.seeds), m_core.options.bindPort, m_core.options.advertise,

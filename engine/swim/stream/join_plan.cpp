@@ -15,7 +15,7 @@ JoinPlan::JoinPlan(std::vector<std::string> seeds, std::uint16_t defaultPort, ba
       m_requireNames(requireNames) {
     if (m_seeds.size() > kMaxSeeds) {
         m_failures.push_back({{},
-                              base::phrase("{0} further seeds: only {1} are tried at once",
+                              base::phrase("{0} seeds skipped (at most {1} per join)",
                                            m_seeds.size() - kMaxSeeds, kMaxSeeds)});
         m_seeds.resize(kMaxSeeds);
     }
@@ -49,7 +49,7 @@ void JoinPlan::startSeed(const std::string& text, std::optional<Lookup>& lookup)
     if (!seed) {
         m_currentError = seed.error();
     } else if (m_requireNames && seed->name.empty()) {
-        m_currentError = base::phrase("names are required, so write it as NAME/HOST:PORT");
+        m_currentError = base::phrase("a node name is required (use NAME/HOST:PORT)");
     } else if (seed->ip) {
         addTarget(base::Endpoint{*seed->ip, seed->port});
     } else {
@@ -59,7 +59,7 @@ void JoinPlan::startSeed(const std::string& text, std::optional<Lookup>& lookup)
 
 void JoinPlan::addTarget(const base::Endpoint& to) {
     if (to.isSameAddress(m_self)) {
-        m_currentError = base::phrase("it is our own address");
+        m_currentError = base::phrase("the address belongs to the local node");
     } else if (m_targets.size() < kMaxAddressesPerSeed) {
         m_targets.push_back(to);
     }
@@ -92,7 +92,8 @@ void JoinPlan::dialFailed(base::LocalizedText reason) {
 void JoinPlan::resolved(std::span<const base::Endpoint> addresses,
                         const base::LocalizedText& reason) {
     if (addresses.empty()) {
-        m_currentError = reason.empty() ? base::phrase("the name has no address") : reason;
+        m_currentError =
+            reason.empty() ? base::phrase("the host name did not resolve to an address") : reason;
         return;
     }
     for (const auto& address : addresses) {
@@ -115,16 +116,16 @@ base::Phrase JoinPlan::summary() const {
                                     : base::phrase("{0}; {1}", failures, describeFailure(failure));
     }
     if (!ok()) {
-        return m_failures.empty() ? base::phrase("no seed was given")
-                                  : base::phrase("no seed could be joined: {0}", failures);
+        return m_failures.empty() ? base::phrase("Cannot join: no seed specified")
+                                  : base::phrase("Cannot join any seed: {0}", failures);
     }
     std::string seedList;
     for (const std::string& answered : m_answered) {
         seedList += (seedList.empty() ? "" : ", ") + answered;
     }
-    const base::Phrase joined = base::phrase("joined through {0} ({1} known there)", seedList,
+    const base::Phrase joined = base::phrase("Joined through {0} ({1} listed)", seedList,
                                              base::counted(m_nodes, "{0} node", "{0} nodes"));
-    return failures.empty() ? joined : base::phrase("{0}; failed: {1}", joined, failures);
+    return failures.empty() ? joined : base::phrase("{0}. Failed seeds: {1}", joined, failures);
 }
 
 }  // namespace swimscope::swim

@@ -127,8 +127,9 @@ void StateExchange::mergeRow(const wire::PushNodeState& row, const base::Endpoin
         case static_cast<int>(wire::NodeState::Alive): {
             const auto ip = base::IpAddress::fromBytes(row.addr);
             if (!ip) {
-                return m_core.reject(peer, base::phrase("'{0}' has an address of {1} bytes",
-                                                        row.name, row.addr.size()));
+                return m_core.reject(
+                    peer, base::phrase("node \"{0}\" has an invalid address length ({1} bytes)",
+                                       row.name, row.addr.size()));
             }
             return m_updater.handleAlive(
                 AliveUpdate{row.incarnation, row.name, *ip, m_core.effectivePort(row.port),

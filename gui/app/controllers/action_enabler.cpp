@@ -51,21 +51,22 @@ void ActionEnabler::refresh() {
 void ActionEnabler::refreshSession() {
     const SessionStatus& status = m_bridge.status();
     const bool running = m_bridge.isRunning();
-    setDisabledReason(*m_menus.disconnect, running ? QString() : tr("There is no session to end"));
+    setDisabledReason(*m_menus.disconnect, running ? QString() : tr("Not connected"));
     setDisabledReason(*m_menus.saveRun,
                       m_layout.isSessionVisible() && running && status.lab() == LabKind::Simulation
                           ? QString()
-                          : tr("Only a simulated lab that is open can be saved"));
+                          : tr("Only a running simulated lab can be saved"));
     setDisabledReason(*m_menus.copyAddress,
                       running && status.isMember() && status.lab() != LabKind::Simulation
                           ? QString()
-                          : tr("Others can join here only while this is a member"));
+                          : tr("Available only while the local node is a cluster member"));
 }
 
 void ActionEnabler::refreshPages() {
     const bool open = m_layout.isSessionVisible();
-    const QString closed = open ? QString() : tr("Connect first, or open the lab or the demo");
-    setDisabledReason(*m_menus.startPage, open ? QString() : tr("This is the start page"));
+    const QString closed =
+        open ? QString() : tr("Connect to a cluster, or open a lab or the demo cluster");
+    setDisabledReason(*m_menus.startPage, open ? QString() : tr("The start page is already open"));
     for (QAction* action :
          {m_menus.details, m_menus.find, m_menus.exportImage, m_menus.projector}) {
         setDisabledReason(*action, closed);
@@ -74,7 +75,7 @@ void ActionEnabler::refreshPages() {
         setDisabledReason(*m_menus.views[page], !open || m_parts.sideBar->isAvailable(page) ? closed
                                                 : page == SideBar::Lab
                                                     ? tr("No lab is open")
-                                                    : tr("A lab has no such page"));
+                                                    : tr("Not available in a lab"));
     }
     setDisabledReason(*m_menus.exportCounters, open && m_bridge.status().lab() != LabKind::None
                                                    ? QString()
@@ -87,7 +88,7 @@ void ActionEnabler::refreshAccessModes() {
     for (int level = 0; level < m_menus.accessModes.size(); ++level) {
         setDisabledReason(
             *m_menus.accessModes[level],
-            real ? QString() : tr("Only a session with a cluster of others has this choice"));
+            real ? QString() : tr("Available only while connected to a real cluster"));
         m_menus.accessModes[level]->setChecked(
             real && level == static_cast<int>(status.connectionState().mode));
     }
@@ -101,27 +102,26 @@ void ActionEnabler::refreshPollActions() {
     pages.findings().setManualLookup(
         m_bridge.isRunning() && m_bridge.status().connectionState().mode == AccessMode::ObserveTcp);
     pages.connectivity().setUnavailableReason(
-        !polling ? tr("Links are measured by asking members to ping each other. Connect to a "
-                      "cluster to do that.")
-        : m_bridge.status().tcpOnly()
-            ? tr("This cluster speaks over TCP only, as Loki and Mimir do. Links are measured by "
-                 "datagrams, and it takes none.")
-            : QString());
+        !polling ? tr("Connect to a cluster to measure connectivity between its nodes with "
+                      "indirect probes.")
+        : m_bridge.status().tcpOnly() ? tr("Measuring connectivity requires UDP, but this cluster "
+                                           "uses only TCP (as Loki and Mimir do).")
+                                      : QString());
 }
 
 void ActionEnabler::refreshNode() {
     const NodeRecord* record =
         m_layout.isSessionVisible() ? m_bridge.nodes().record(m_pages.selectedNode()) : nullptr;
     const bool simulated = m_bridge.status().lab() == LabKind::Simulation;
-    const QString noTargetReason = !m_bridge.isRunning() ? tr("There is no session")
-                                   : record == nullptr   ? tr("Choose a node first")
-                                   : record->isLocal     ? tr("This is our own node")
+    const QString noTargetReason = !m_bridge.isRunning() ? tr("Not connected")
+                                   : record == nullptr   ? tr("Select a node first")
+                                   : record->isLocal     ? tr("Not available for the local node")
                                                          : QString();
     const QString locked = noTargetReason.isEmpty() && m_bridge.status().isObserving()
-                               ? tr("This session only reads: it sends nothing by hand")
+                               ? tr("Join the cluster to send pings or messages")
                                : noTargetReason;
     const QString noPing =
-        simulated ? tr("A simulated node probes in turn and cannot be asked to.") : QString();
+        simulated ? tr("Manual pings are not available in a simulated lab.") : QString();
     m_parts.details->setUnavailableReasons(noPing,
                                            m_bridge.isRunning() ? QString() : noTargetReason);
     setDisabledReason(*m_menus.ping, simulated ? noPing : locked);
@@ -131,13 +131,13 @@ void ActionEnabler::refreshNode() {
     } else {
         const QString disabledReason =
             record == nullptr || !noTargetReason.isEmpty() ? noTargetReason
-            : !record->demo ? tr("Only nodes of the demo and the lab are ours to stop and start")
+            : !record->demo ? tr("Only demo and lab nodes can be killed or restarted")
                             : QString();
         const bool isRunning = record != nullptr && disabledReason.isEmpty() && record->running;
         refreshKillAndRestart(disabledReason, isRunning, !isRunning);
     }
-    const QString noRows = !m_layout.isSessionVisible()        ? tr("There is no session")
-                           : m_parts.pages->table() == nullptr ? tr("This view has no rows")
+    const QString noRows = !m_layout.isSessionVisible()        ? tr("Not connected")
+                           : m_parts.pages->table() == nullptr ? tr("This page has no table")
                                                                : QString();
     for (QAction* action : {m_menus.copyRows, m_menus.copyJson, m_menus.exportRows}) {
         setDisabledReason(*action, noRows);
@@ -146,10 +146,12 @@ void ActionEnabler::refreshNode() {
 
 void ActionEnabler::refreshKillAndRestart(const QString& disabledReason, bool isRunning,
                                           bool isDown) {
-    setDisabledReason(*m_menus.kill, disabledReason.isEmpty() && !isRunning ? tr("It does not run")
-                                                                            : disabledReason);
-    setDisabledReason(*m_menus.restart,
-                      disabledReason.isEmpty() && !isDown ? tr("It runs already") : disabledReason);
+    setDisabledReason(*m_menus.kill, disabledReason.isEmpty() && !isRunning
+                                         ? tr("The node is not running")
+                                         : disabledReason);
+    setDisabledReason(*m_menus.restart, disabledReason.isEmpty() && !isDown
+                                            ? tr("The node is already running")
+                                            : disabledReason);
 }
 
 /// A lab node can be killed only while it is running, and restarted only while it is down.
@@ -159,9 +161,9 @@ void ActionEnabler::refreshLabNode() {
     const bool known = node != nullptr && !node->external;
     const bool down =
         known && (node->truth == sim::HostStatus::Killed || node->truth == sim::HostStatus::Left);
-    const QString disabledReason = lab.hasEnded()    ? tr("The lab has ended")
-                                   : node == nullptr ? tr("Choose a node first")
-                                   : !known          ? tr("This node is run by another program")
+    const QString disabledReason = lab.hasEnded()    ? tr("The lab has stopped")
+                                   : node == nullptr ? tr("Select a node first")
+                                   : !known          ? tr("Not available for external nodes")
                                                      : QString();
     refreshKillAndRestart(disabledReason,
                           known && !down && node->truth != sim::HostStatus::NotStarted, down);
@@ -169,10 +171,8 @@ void ActionEnabler::refreshLabNode() {
 
 void ActionEnabler::refreshLab() {
     const sim::LabFrame& frame = m_bridge.lab().frame();
-    setDisabledReason(*m_menus.undo,
-                      frame.canUndo ? QString() : tr("Nothing has been done in a lab by hand"));
-    setDisabledReason(*m_menus.redo,
-                      frame.canRedo ? QString() : tr("Nothing has been undone in a lab"));
+    setDisabledReason(*m_menus.undo, frame.canUndo ? QString() : tr("No lab action to undo"));
+    setDisabledReason(*m_menus.redo, frame.canRedo ? QString() : tr("No lab action to redo"));
     const bool lesson =
         m_layout.isSessionVisible() && !frame.nodes.empty() && !m_labs.request().script.isEmpty();
     setDisabledReason(*m_menus.copyLesson, lesson ? QString() : tr("No lesson is open"));

@@ -32,9 +32,10 @@ bool confirmAllowSending(const ConfirmationContext& cluster, QWidget* window) {
     }
     return ConfirmDialog::confirm(
         {Confirmations::tr("Allow sending"),
-         Confirmations::tr("%1 is production. Allow sending to it?").arg(cluster.name),
-         Confirmations::tr("What is sent cannot be taken back. It stays "
-                           "allowed until this session ends."),
+         Confirmations::tr("Allow sending messages to the production cluster %1?")
+             .arg(cluster.name),
+         Confirmations::tr(
+             "Sent messages cannot be recalled. Sending stays allowed until you disconnect."),
          Confirmations::tr("Allow sending"),
          {}},
         window);
@@ -42,13 +43,13 @@ bool confirmAllowSending(const ConfirmationContext& cluster, QWidget* window) {
 
 bool confirmJoin(const ConfirmationContext& cluster, QWidget* window) {
     const QString effect = Confirmations::tr(
-        "All members then list and probe this computer, and notice when it goes. "
-        "Nothing that was read is lost.");
+        "All nodes will add this host to their member lists, probe it and detect when it leaves. "
+        "Data collected so far is kept.");
     QStringList paragraphs{cluster.refusal, cluster.warning, effect};
     paragraphs.removeAll(QString());
     return ConfirmDialog::confirm(
-        {Confirmations::tr("Join the cluster"),
-         Confirmations::tr("Join %1 as a member?").arg(cluster.name),
+        {Confirmations::tr("Join cluster"),
+         Confirmations::tr("Join %1 as a cluster member?").arg(cluster.name),
          paragraphs.join(QStringLiteral("\n\n")), Confirmations::tr("Join"),
          cluster.production ? cluster.name : QString()},
         window);
@@ -56,44 +57,45 @@ bool confirmJoin(const ConfirmationContext& cluster, QWidget* window) {
 
 bool confirmConnectWithoutKey(const ConfirmationContext& cluster, QWidget* window) {
     return ConfirmDialog::confirm(
-        {Confirmations::tr("Connect without a key"),
-         Confirmations::tr("Connect to %1 without its key?").arg(cluster.name),
-         Confirmations::tr("This connection was encrypted. Without the key everybody on the way "
-                           "can read what is sent, and members that encrypt do not answer."),
-         Confirmations::tr("Connect without a key"),
+        {Confirmations::tr("Connect without key"),
+         Confirmations::tr("Connect to %1 without an encryption key?").arg(cluster.name),
+         Confirmations::tr(
+             "This connection previously used encryption. Without the key, traffic is sent in "
+             "plaintext and nodes that require encryption will not respond."),
+         Confirmations::tr("Connect without key"),
          {}},
         window);
 }
 
 bool confirmServerRole(const QString& role, QWidget* window) {
     return ConfirmDialog::confirm(
-        {Confirmations::tr("Join as a server"),
+        {Confirmations::tr("Join as server"),
          Confirmations::tr("Join with the tag role=%1?").arg(role),
-         Confirmations::tr("The others then take this computer for one of their servers: they may "
-                           "count it as a voter and send it their clients."),
-         Confirmations::tr("Join as a server"), role},
+         Confirmations::tr("Other nodes will treat this host as a server. They may count it as a "
+                           "voter and route client requests to it."),
+         Confirmations::tr("Join as server"), role},
         window);
 }
 
 bool confirmLeave(const QString& cluster, bool joined, QWidget* window) {
     return ConfirmDialog::confirm(
-        {Confirmations::tr("Start page"),
-         Confirmations::tr("End the session with %1?").arg(cluster),
-         joined ? Confirmations::tr("The others see this computer leave, not fail.")
-                : Confirmations::tr("What is shown now is gone then."),
-         Confirmations::tr("End the session"),
+        {Confirmations::tr("Return to start page"),
+         Confirmations::tr("Disconnect from %1?").arg(cluster),
+         joined ? Confirmations::tr("The local node will leave the cluster gracefully.")
+                : Confirmations::tr("The data from this session will be discarded."),
+         Confirmations::tr("Disconnect"),
          {}},
         window);
 }
 
 bool confirmBroadcast(const ConfirmationContext& cluster, QWidget* window) {
     return ConfirmDialog::confirm(
-        {Confirmations::tr("Send to everyone"),
-         Confirmations::tr("Send this message to %n node(s) of %1?", nullptr, cluster.livePeers)
+        {Confirmations::tr("Broadcast message"),
+         Confirmations::tr("Send this message to %n node(s) in %1?", nullptr, cluster.livePeers)
              .arg(cluster.name),
          cluster.serf
              ? Confirmations::tr(
-                   "Agents pass it on until every one has it. It cannot be taken back.")
+                   "Agents gossip the message to the entire cluster. It cannot be recalled.")
              : Confirmations::tr("Gossip may reach only some of the nodes, because memberlist does "
                                  "not forward user messages. The message cannot be recalled."),
          Confirmations::tr("Send"), cluster.production ? cluster.name : QString()},
@@ -104,12 +106,12 @@ bool confirmMeasureConnectivity(const ConfirmationContext& cluster, QWidget* win
     const auto datagrams = static_cast<int>(
         events::connectivityPacketCount(static_cast<std::uint64_t>(cluster.livePeers)));
     return ConfirmDialog::confirm(
-        {Confirmations::tr("Measure links"),
-         Confirmations::tr("Send %n datagram(s) to the members of %1?", nullptr, datagrams)
+        {Confirmations::tr("Measure connectivity"),
+         Confirmations::tr("Send %n UDP packet(s) to the nodes in %1?", nullptr, datagrams)
              .arg(cluster.name),
-         Confirmations::tr("This session only reads so far. Each of %n member(s) is pinged, and "
-                           "asked to ping each other one. Nothing is announced. You are not asked "
-                           "again in this session.",
+         Confirmations::tr("This session is in Observe (TCP only) mode. Swimscope will ping %n "
+                           "node(s) and request indirect probes between all pairs, without joining "
+                           "the cluster. This confirmation is shown once per session.",
                            nullptr, cluster.livePeers),
          Confirmations::tr("Measure"),
          {}},

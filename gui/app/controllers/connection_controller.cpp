@@ -101,7 +101,7 @@ void ConnectionController::onKeysFetched(const QString& id, const QVector<QByteA
 
 void ConnectionController::startOrOpenDialog(const ClusterProfile& cluster) {
     const QString error = cluster.settings.isMissingKeys()
-                              ? tr("The key of this connection is missing")
+                              ? tr("Enter the encryption key for this connection")
                               : start(cluster);
     if (!error.isEmpty()) {
         openDialog(cluster, error);

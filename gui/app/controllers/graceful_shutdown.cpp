@@ -43,7 +43,7 @@ bool GracefulShutdown::requestClose() {
 
 void GracefulShutdown::onTick() {
     ++m_elapsedSeconds;
-    m_status.setProgress(tr("Leaving the cluster, %1 s").arg(m_elapsedSeconds));
+    m_status.setProgress(tr("Leaving the cluster… (%1 s)").arg(m_elapsedSeconds));
     if (m_elapsedSeconds >= kTimeoutSeconds && m_closing) {
         m_window.close();
     }

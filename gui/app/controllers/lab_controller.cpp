@@ -67,7 +67,7 @@ void LabController::startOrShowError(const LabRequest& request) {
     const QString error = start(request);
     if (!error.isEmpty()) {
         QMessageBox::warning(
-            &m_window, tr("Not opened"),
+            &m_window, tr("Cannot open lab"),
             request.title.isEmpty() ? error : tr("%1: %2").arg(request.title, error));
     }
 }
@@ -150,7 +150,7 @@ void LabController::open(const QString& path) {
     const QString chosen =
         !path.isEmpty()
             ? path
-            : chooseFileToOpen(m_window, tr("Open a lab run or script"),
+            : chooseFileToOpen(m_window, tr("Open lab run or script"),
                                {tr("Lab runs and scripts (*.run *.demo)"), tr("All files (*)")});
     if (chosen.isEmpty()) {
         return;
@@ -158,7 +158,7 @@ void LabController::open(const QString& path) {
     LabRequest request;
     const QString error = loadFile(chosen, request);
     if (!error.isEmpty()) {
-        QMessageBox::warning(&m_window, tr("Not opened"), error);
+        QMessageBox::warning(&m_window, tr("Cannot open lab"), error);
         return;
     }
     startOrShowError(request);
@@ -173,13 +173,13 @@ bool LabController::writeFile(const QString& path, const QByteArray& bytes) {
     if (file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit()) {
         return true;
     }
-    QMessageBox::warning(&m_window, tr("Not saved"),
-                         tr("%1 cannot be written: %2").arg(path, file.errorString()));
+    QMessageBox::warning(&m_window, tr("Cannot save file"),
+                         tr("Cannot write %1: %2").arg(path, file.errorString()));
     return false;
 }
 
 void LabController::save() {
-    m_savePath = chooseFileToSave(m_window, tr("Save the run"),
+    m_savePath = chooseFileToSave(m_window, tr("Save lab run"),
                                   datedFileName({fileBaseName()}) + QStringLiteral(".run"),
                                   {tr("Lab runs (*.run)")});
     if (!m_savePath.isEmpty()) {
@@ -190,7 +190,7 @@ void LabController::save() {
 void LabController::writeSavedRun(const QByteArray& text) {
     const QString path = std::exchange(m_savePath, {});
     if (!path.isEmpty() && writeFile(path, text)) {
-        Q_EMIT statusMessage(tr("The run is saved in %1").arg(path));
+        Q_EMIT statusMessage(tr("Lab run saved to %1").arg(path));
     }
 }
 
@@ -198,42 +198,42 @@ void LabController::copyScript() {
     m_lessons.createUserFolder();
     const QString name = title().isEmpty() ? tr("lesson") : title();
     const QString path = QFileDialog::getSaveFileName(
-        &m_window, tr("Copy this lesson"),
+        &m_window, tr("Save lesson copy"),
         QStringLiteral("%1/%2.demo").arg(m_lessons.userFolder(), name), tr("Lessons (*.demo)"));
     if (!path.isEmpty() && writeFile(path, m_request.script)) {
-        Q_EMIT statusMessage(tr("The lesson is a text file in %1").arg(path));
+        Q_EMIT statusMessage(tr("Lesson saved to %1").arg(path));
     }
 }
 
 void LabController::openUserLessonsFolder() {
     const QString folder = m_lessons.userFolder();
     if (!m_lessons.createUserFolder() || !QDesktopServices::openUrl(QUrl::fromLocalFile(folder))) {
-        Q_EMIT statusMessage(tr("Your own lessons are kept in %1").arg(folder));
+        Q_EMIT statusMessage(tr("Custom lessons folder: %1").arg(folder));
     }
 }
 
 void LabController::exportView(QWidget& view, const QStringList& nameParts) {
-    const QString path = chooseFileToSave(m_window, tr("Export this view"),
+    const QString path = chooseFileToSave(m_window, tr("Export as image"),
                                           datedFileName(nameParts) + QStringLiteral(".png"),
-                                          {tr("Pictures (*.png *.svg)")});
+                                          {tr("Images (*.png *.svg)")});
     if (path.isEmpty()) {
         return;
     }
     const QString error = exportImage(view, path);
     if (error.isEmpty()) {
-        Q_EMIT statusMessage(tr("The picture is saved in %1").arg(path));
+        Q_EMIT statusMessage(tr("Image saved to %1").arg(path));
     } else {
-        QMessageBox::warning(&m_window, tr("Not saved"), error);
+        QMessageBox::warning(&m_window, tr("Cannot save file"), error);
     }
 }
 
 void LabController::exportCounters() {
     const QString path =
-        chooseFileToSave(m_window, tr("Export the counters"),
+        chooseFileToSave(m_window, tr("Export lab counters"),
                          datedFileName({fileBaseName(), tr("counters")}) + QStringLiteral(".csv"),
-                         {tr("Tables (*.csv)")});
+                         {tr("CSV files (*.csv)")});
     if (!path.isEmpty() && writeFile(path, m_history.toCsv())) {
-        Q_EMIT statusMessage(tr("The counters are saved in %1").arg(path));
+        Q_EMIT statusMessage(tr("Counters exported to %1").arg(path));
     }
 }
 

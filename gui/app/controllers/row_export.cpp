@@ -21,14 +21,14 @@ struct RowExport {
 void exportRows(ExportTable rows, const QString& cluster, QWidget& window,
                 std::function<void(const QString&)> done) {
     const QString path =
-        chooseFileToSave(window, RowExport::tr("Export the rows"),
+        chooseFileToSave(window, RowExport::tr("Export table"),
                          datedFileName({cluster, rows.name}) + QStringLiteral(".csv"),
-                         {RowExport::tr("Tables (*.csv)"), RowExport::tr("JSON (*.json)"),
+                         {RowExport::tr("CSV files (*.csv)"), RowExport::tr("JSON files (*.json)"),
                           RowExport::tr("All files (*)")});
     if (path.isEmpty()) {
         return;
     }
-    done(RowExport::tr("Writing %1").arg(path));
+    done(RowExport::tr("Exporting to %1…").arg(path));
     const auto error = std::make_shared<QString>();
     // The window owns the runner, so closing the window waits until the file is written.
     auto* writer = new TaskRunner(&window);
@@ -36,12 +36,11 @@ void exportRows(ExportTable rows, const QString& cluster, QWidget& window,
                 [path, error, writer, &window, done = std::move(done)] {
                     writer->deleteLater();
                     if (error->isEmpty()) {
-                        return done(RowExport::tr("The rows are saved in %1").arg(path));
+                        return done(RowExport::tr("Table exported to %1").arg(path));
                     }
                     done({});
-                    QMessageBox::warning(
-                        &window, RowExport::tr("Not saved"),
-                        RowExport::tr("%1 cannot be written: %2").arg(path, *error));
+                    QMessageBox::warning(&window, RowExport::tr("Export failed"),
+                                         RowExport::tr("Cannot write %1: %2").arg(path, *error));
                 });
 }
 

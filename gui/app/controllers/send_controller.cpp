@@ -100,19 +100,17 @@ void SendController::refresh() {
     }
     MessageComposer& composer = m_parts.pages->messages().composer();
     composer.setPayloadLimits(status.rawLimit(), status.envelopeLimit());
-    composer.setAllowed(
-        joined && noRecipients.isEmpty() && m_parts.banner->isSendingAllowed(),
-        status.isObserving()
-            ? tr("This session only reads: it sends no message. Join the cluster to "
-                 "send.")
-        : !joined ? tr("There is no session to send with.")
-        : !noRecipients.isEmpty()
-            ? noRecipients
-            : tr("Sending is locked. Press Allow sending in the strip above."),
-        needsJoinToSend()        ? tr("Join…")
-        : !joined                ? tr("Connect…")
-        : noRecipients.isEmpty() ? tr("Allow sending…")
-                                 : QString());
+    composer.setAllowed(joined && noRecipients.isEmpty() && m_parts.banner->isSendingAllowed(),
+                        status.isObserving()
+                            ? tr("Observe mode is read-only. Join the cluster to send messages.")
+                        : !joined ? tr("Connect to a cluster to send messages.")
+                        : !noRecipients.isEmpty()
+                            ? noRecipients
+                            : tr("Sending is locked. Click “Allow sending” in the banner above."),
+                        needsJoinToSend()        ? tr("Join…")
+                        : !joined                ? tr("Connect…")
+                        : noRecipients.isEmpty() ? tr("Allow sending…")
+                                                 : QString());
 }
 
 /// Returns true if the session is in Observe mode or its join was refused.
@@ -135,7 +133,7 @@ QString SendController::noRecipientsReason() const {
         state.kind == events::ConnectionState::Kind::Joined ? QString() : engineText(state.text);
     return !notJoinedReason.isEmpty() || m_connections.confirmationContext().livePeers > 0
                ? notJoinedReason
-               : tr("Nobody else is alive here who could get it.");
+               : tr("There are no other live nodes to send to.");
 }
 
 void SendController::updateRecipients() {
@@ -194,7 +192,7 @@ void SendController::measureConnectivity(bool confirmed) {
         return;
     }
     // Pass the confirmation on to the session, as --yes does in the CLI.
-    m_bridge.submitLine(QStringLiteral("links --yes"));
+    m_bridge.submitLine(QStringLiteral("connectivity --yes"));
 }
 
 void SendController::submitLine(const QString& line) {
@@ -212,7 +210,7 @@ void SendController::submitLine(const QString& line) {
     const QString blockedReason =
         recipients == Recipients::None || !m_bridge.isRunning() ? QString()
         : !m_parts.banner->isSendingAllowed()
-            ? tr("Sending is locked. Press Allow sending in the strip above.")
+            ? tr("Sending is locked. Click “Allow sending” in the banner above.")
             : noRecipientsReason();
     if (!blockedReason.isEmpty()) {
         m_bridge.console().add(ConsoleModel::Input, line);

@@ -24,70 +24,82 @@ struct CommandLine {
 
 struct Options {
     QCommandLineOption join{
-        "join", CommandLine::tr("Join the cluster of this member; may be repeated."), "address"};
+        "join", CommandLine::tr("Join the cluster through this seed; repeatable."), "address"};
     QCommandLineOption merge{
         "merge",
-        CommandLine::tr("Join also where these are of several clusters, and make one of them.")};
-    QCommandLineOption observeTcp{
-        "peek", CommandLine::tr("Read from this member without joining; may be repeated."),
-        "address"};
+        CommandLine::tr("Join even if the seeds belong to separate clusters, which merges them.")};
+    QCommandLineOption tcpOnly{
+        "tcp-only",
+        CommandLine::tr("With --observe, poll over TCP only and do not ping over UDP.")};
     QCommandLineOption observe{
-        "tap", CommandLine::tr("As --peek, and ping the members gently; may be repeated."),
+        "observe",
+        CommandLine::tr("Observe the cluster through this node without joining; repeatable."),
         "address"};
     QCommandLineOption demo{
-        "demo", CommandLine::tr("Open the demo with N nodes inside this process (5)."), "N"};
+        "demo", CommandLine::tr("Start a demo cluster of N nodes in this process (default: 5)."),
+        "N"};
     QCommandLineOption simulate{
         "simulate",
-        CommandLine::tr("Open the lab: N simulated nodes, a script or a saved run (20)."),
+        CommandLine::tr(
+            "Open a lab with N simulated nodes, a script or a saved run (default: 20)."),
         "N|file"};
     QCommandLineOption live{
-        "live", CommandLine::tr("The lab on real loopback sockets, which others can join.")};
+        "live",
+        CommandLine::tr("Run the lab on loopback sockets, so that external nodes can join.")};
     QCommandLineOption profile{
-        "profile", CommandLine::tr("Connect with this saved profile; its keys are in the keyring."),
+        "profile",
+        CommandLine::tr("Connect with this saved profile and its keys from the system keyring."),
         "name"};
     QCommandLineOption name{
-        {"name", "node-name"}, CommandLine::tr("Our name in the cluster."), "name"};
-    QCommandLineOption bind{"bind", CommandLine::tr("Address to listen on (0.0.0.0:7946)."),
-                            "ip:port"};
-    QCommandLineOption advertise{"advertise", CommandLine::tr("Address others find us at."),
-                                 "ip:port"};
-    QCommandLineOption label{"label", CommandLine::tr("The cluster's label."), "label"};
+        {"name", "node-name"}, CommandLine::tr("Set the local node's name."), "name"};
+    QCommandLineOption bind{
+        "bind", CommandLine::tr("Listen on this address (default: 0.0.0.0:7946)."), "ip:port"};
+    QCommandLineOption advertise{
+        "advertise", CommandLine::tr("Advertise this address to peers (default: auto-detect)."),
+        "ip:port"};
+    QCommandLineOption label{"label", CommandLine::tr("Set the cluster label (default: none)."),
+                             "label"};
     QCommandLineOption key{
         "key",
-        CommandLine::tr(
-            "Gossip key in base64 or hex, primary first; may be repeated. Others on this computer "
-            "see it in the list of processes: --key-file and SWIMSCOPE_KEYS are private."),
+        CommandLine::tr("Use this gossip key (base64 or hex); repeatable, primary key first. Other "
+                        "users of this host can see it in the process list. Use --key-file or "
+                        "SWIMSCOPE_KEYS to keep keys private."),
         "key"};
     QCommandLineOption keyFile{
         "key-file",
-        CommandLine::tr("File with gossip keys, primary first: one a line, a keyring of Serf's or "
-                        "Consul's, or a configuration."),
+        CommandLine::tr("Read gossip keys from a file, primary key first: one per line, a Serf or "
+                        "Consul keyring, or a configuration file."),
         "file"};
     QCommandLineOption app{
-        "dialect",
-        CommandLine::tr("What the cluster speaks; alertmanager can only be read (auto)."),
+        "app",
+        CommandLine::tr(
+            "Set the cluster's application; alertmanager requires --observe (default: auto)."),
         "auto|plain|serf|alertmanager"};
     QCommandLineOption timing{
-        "timing", CommandLine::tr("Intervals and timeouts, as the cluster has them (lan)."),
+        "timing",
+        CommandLine::tr("Set the timing preset, which should match the cluster's (default: lan)."),
         "lan|wan|local"};
-    QCommandLineOption tag{"tag", CommandLine::tr("A tag of ours; may be repeated."), "key=value"};
-    QCommandLineOption meta{"meta", CommandLine::tr("Our metadata as text."), "text"};
-    QCommandLineOption theme{"theme", CommandLine::tr("Colours of the window."),
-                             "light|dark|system"};
-    QCommandLineOption lang{"lang", CommandLine::tr("Language of the window."), "en|zh_CN|system"};
+    QCommandLineOption tag{"tag", CommandLine::tr("Add a tag to the local node; repeatable."),
+                           "key=value"};
+    QCommandLineOption meta{"meta", CommandLine::tr("Set the local node's metadata."), "text"};
+    QCommandLineOption theme{"theme", CommandLine::tr("Set the color theme."), "light|dark|system"};
+    QCommandLineOption lang{"lang", CommandLine::tr("Set the interface language."),
+                            "en|zh_CN|system"};
     QCommandLineOption screenshot{
-        "shoot",
-        CommandLine::tr("Run, write screenshots and a summary into this directory, and leave."),
+        "screenshot",
+        CommandLine::tr("Save screenshots and a summary to this directory, then exit."),
         "directory"};
     QCommandLineOption screenshotAfter{
-        "shoot-after", CommandLine::tr("Seconds to run before the screenshots (20)."), "seconds"};
+        "screenshot-after",
+        CommandLine::tr("Wait this many seconds before taking screenshots (default: 20)."),
+        "seconds"};
     QCommandLineOption help{{"h", "help"}, CommandLine::tr("Show this help.")};
     QCommandLineOption version{{"v", "version"}, CommandLine::tr("Show the version.")};
 
     QList<QCommandLineOption> all() const {
-        return {join, merge, observeTcp, observe, demo,       simulate,        profile, name,
-                bind, live,  advertise,  label,   key,        keyFile,         app,     timing,
-                tag,  meta,  theme,      lang,    screenshot, screenshotAfter, help,    version};
+        return {join, merge, observe,   tcpOnly, demo,       simulate,        profile, name,
+                bind, live,  advertise, label,   key,        keyFile,         app,     timing,
+                tag,  meta,  theme,     lang,    screenshot, screenshotAfter, help,    version};
     }
 };
 
@@ -122,7 +134,7 @@ int readNumber(const QCommandLineParser& parser, const QCommandLineOption& optio
     bool isNumber = false;
     const int number = parser.value(option).toInt(&isNumber);
     if (!isNumber || number < 1 || number > maximum) {
-        error = CommandLine::tr("--%1 takes a number from 1 to %2")
+        error = CommandLine::tr("Invalid --%1: expected a number from 1 to %2")
                     .arg(option.names().constLast())
                     .arg(maximum);
     }
@@ -153,7 +165,7 @@ QVector<QByteArray> readKeys(const QCommandLineParser& parser, const Options& op
 void requireOneOf(const QString& value, const QStringList& choices, const char* option,
                   QString& error) {
     if (error.isEmpty() && !value.isEmpty() && !choices.contains(value)) {
-        error = CommandLine::tr("--%1 is one of %2")
+        error = CommandLine::tr("Invalid --%1: expected one of %2")
                     .arg(QLatin1String(option), choices.join(QStringLiteral(", ")));
     }
 }
@@ -162,17 +174,17 @@ void requireOneOf(const QString& value, const QStringList& choices, const char* 
 void readProfile(const QCommandLineParser& parser, const Options& o,
                  const std::optional<std::string>& environmentKeys, StartOptions& start) {
     for (const QCommandLineOption& other :
-         {o.join, o.observeTcp, o.observe, o.demo, o.simulate, o.name, o.bind, o.advertise, o.label,
-          o.app, o.timing, o.tag, o.meta, o.merge}) {
+         {o.join, o.observe, o.demo, o.simulate, o.name, o.bind, o.advertise, o.label, o.app,
+          o.timing, o.tag, o.meta, o.merge}) {
         if (parser.isSet(other)) {
-            start.error = CommandLine::tr("--profile and --%1 exclude each other")
+            start.error = CommandLine::tr("Cannot combine --profile with --%1")
                               .arg(other.names().constFirst());
             return;
         }
     }
     start.profile = parser.value(o.profile).simplified();
     if (start.profile.isEmpty()) {
-        start.error = CommandLine::tr("--profile is given without a name");
+        start.error = CommandLine::tr("Invalid --profile: expected a profile name");
         return;
     }
     start.profileKeys = readKeys(parser, o, environmentKeys, start.error);
@@ -182,21 +194,20 @@ void readProfile(const QCommandLineParser& parser, const Options& o,
 void readLab(const QCommandLineParser& parser, const Options& o, StartOptions& start) {
     LabRequest lab;
     lab.live = parser.isSet(o.live);
-    QList<QCommandLineOption> incompatible{o.join, o.observeTcp, o.observe, o.demo,
-                                           o.name, o.advertise,  o.tag,     o.meta,
-                                           o.key,  o.keyFile,    o.merge};
+    QList<QCommandLineOption> incompatible{o.join, o.observe, o.demo, o.name,    o.advertise,
+                                           o.tag,  o.meta,    o.key,  o.keyFile, o.merge};
     if (lab.live) {
         lab.bind = parser.isSet(o.bind) ? parser.value(o.bind) : lab.bind;
         lab.label = parser.value(o.label);
         lab.app = parser.isSet(o.app) ? parser.value(o.app) : lab.app;
-        requireOneOf(lab.app, {QStringLiteral("plain"), QStringLiteral("serf")}, "dialect",
+        requireOneOf(lab.app, {QStringLiteral("plain"), QStringLiteral("serf")}, "app",
                      start.error);
     } else {
         incompatible << o.app << o.bind << o.label;
     }
     for (const QCommandLineOption& other : std::as_const(incompatible)) {
         if (parser.isSet(other)) {
-            start.error = CommandLine::tr("--%1 and --%2 exclude each other")
+            start.error = CommandLine::tr("Cannot combine --%1 with --%2")
                               .arg(lab.live ? QStringLiteral("live") : QStringLiteral("simulate"),
                                    other.names().constFirst());
             return;
@@ -224,13 +235,16 @@ void readConnection(const QCommandLineParser& parser, const Options& o,
                     const std::optional<std::string>& environmentKeys, StartOptions& start) {
     const bool demo = parser.isSet(o.demo);
     if (demo && parser.isSet(o.join)) {
-        start.error = CommandLine::tr("--demo and --join exclude each other");
+        start.error = CommandLine::tr("Cannot combine --demo with --join");
         return;
     }
-    const bool observing = parser.isSet(o.observeTcp) || parser.isSet(o.observe);
-    if (observing &&
-        (demo || parser.isSet(o.join) || (parser.isSet(o.observeTcp) && parser.isSet(o.observe)))) {
-        start.error = CommandLine::tr("--peek, --tap, --join and --demo exclude each other");
+    const bool observing = parser.isSet(o.observe);
+    if (parser.isSet(o.tcpOnly) && !observing) {
+        start.error = CommandLine::tr("--tcp-only requires --observe");
+        return;
+    }
+    if (observing && (demo || parser.isSet(o.join))) {
+        start.error = CommandLine::tr("Cannot combine --observe with --join or --demo");
         return;
     }
     if (parser.isSet(o.simulate) || parser.isSet(o.live)) {
@@ -240,11 +254,10 @@ void readConnection(const QCommandLineParser& parser, const Options& o,
         return readProfile(parser, o, environmentKeys, start);
     }
     ConnectionSettings settings;
-    settings.mode = parser.isSet(o.observeTcp) ? AccessMode::ObserveTcp
-                    : parser.isSet(o.observe)  ? AccessMode::Observe
-                                               : AccessMode::Join;
-    const QStringList addresses =
-        parser.values(o.join) + parser.values(o.observeTcp) + parser.values(o.observe);
+    settings.mode = parser.isSet(o.tcpOnly)   ? AccessMode::ObserveTcp
+                    : parser.isSet(o.observe) ? AccessMode::Observe
+                                              : AccessMode::Join;
+    const QStringList addresses = parser.values(o.join) + parser.values(o.observe);
     const auto seeds = parseSeeds(addresses.join(QLatin1Char(' ')));
     settings.seeds = seeds.value;
     settings.allowMerge = parser.isSet(o.merge);
@@ -271,7 +284,7 @@ void readConnection(const QCommandLineParser& parser, const Options& o,
     if (observing) {
         apps << QStringLiteral("alertmanager");
     }
-    requireOneOf(parser.value(o.app), apps, "dialect", start.error);
+    requireOneOf(parser.value(o.app), apps, "app", start.error);
     requireOneOf(settings.timing,
                  {QStringLiteral("lan"), QStringLiteral("wan"), QStringLiteral("local")}, "timing",
                  start.error);
@@ -292,7 +305,7 @@ StartOptions parseCommandLine(const QStringList& arguments,
     QCommandLineParser parser;
     const Options o;
     parser.setApplicationDescription(
-        CommandLine::tr("See a gossip cluster as its members see it."));
+        CommandLine::tr("Monitor and diagnose memberlist (SWIM) gossip clusters."));
     parser.addOptions(o.all());
     if (!parser.parse(insertDefaultNodeCounts(arguments))) {
         start.error = parser.errorText();
@@ -308,8 +321,9 @@ StartOptions parseCommandLine(const QStringList& arguments,
         return start;
     }
     if (!parser.positionalArguments().isEmpty()) {
-        start.error = CommandLine::tr("%1 is not an option; see --help")
-                          .arg(parser.positionalArguments().constFirst());
+        start.error =
+            CommandLine::tr("Unexpected argument %1. Run swimscope --help to list the options.")
+                .arg(parser.positionalArguments().constFirst());
         return start;
     }
     readConnection(parser, o, environmentKeys, start);

@@ -79,7 +79,9 @@ void DesktopAlerts::mute(const QString& findingKey, bool muted) {
 
 QString DesktopAlerts::title() const {
     const QString brief = m_findings.headline().shortText();
-    return brief.isEmpty() ? m_cluster() : tr("%1, %2", "2 dead, prod").arg(brief, m_cluster());
+    return brief.isEmpty() ? m_cluster()
+                           : tr("%1, %2", "status summary and cluster name, e.g. 2 dead, prod")
+                                 .arg(brief, m_cluster());
 }
 
 void DesktopAlerts::evaluate() {
@@ -109,7 +111,7 @@ void DesktopAlerts::updateTray() {
         m_tray = new QSystemTrayIcon(this);
         auto* menu = new QMenu(&m_window);
         menu->setObjectName(QStringLiteral("trayMenu"));
-        menu->addAction(tr("Show the window"), this, [this] { raiseWindow({}); });
+        menu->addAction(tr("Show window"), this, [this] { raiseWindow({}); });
         menu->addAction(&m_enabledAction);
         connect(m_tray, &QObject::destroyed, menu, &QObject::deleteLater);
         connect(m_tray, &QSystemTrayIcon::activated, this, [this] { raiseWindow({}); });

@@ -50,10 +50,10 @@ void setupSavedMenu(QMenu& menu, ConnectionController& flow) {
         menu.addSeparator();
         menu.addAction(icon(QStringLiteral("plus")), ClusterMenus::tr("&New connection…"), &flow,
                        [&flow] { flow.openDialog(); });
-        QAction* manage = menu.addAction(ClusterMenus::tr("&Manage…"), &flow,
+        QAction* manage = menu.addAction(ClusterMenus::tr("&Manage profiles…"), &flow,
                                          &ConnectionController::manageProfiles);
-        setDisabledReason(
-            *manage, saved.isEmpty() ? ClusterMenus::tr("No connection is saved yet") : QString());
+        setDisabledReason(*manage,
+                          saved.isEmpty() ? ClusterMenus::tr("No saved profiles") : QString());
     });
 }
 

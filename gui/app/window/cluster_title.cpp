@@ -79,7 +79,9 @@ void ClusterTitle::refresh() {
     const QString title = production ? tr("%1 (production)").arg(name()) : name();
     const QString brief = m_bridge.findings().headline().shortText();
     const QString fullTitle =
-        brief.isEmpty() ? title : tr("%1, %2", "2 dead, prod").arg(brief, title);
+        brief.isEmpty()
+            ? title
+            : tr("%1, %2", "status summary and cluster name, e.g. 2 dead, prod").arg(brief, title);
     m_window.setWindowTitle(m_layout.isSessionVisible() ? tr("%1 - Swimscope").arg(fullTitle)
                                                         : QStringLiteral("Swimscope"));
 }
@@ -93,11 +95,10 @@ void ClusterTitle::refreshButton() {
     button.setText(name());
     button.setIcon(QIcon(clusterSwatch(color, kButtonSwatch)));
     button.setAccessibleName(tr("Cluster: %1").arg(name()));
-    button.setToolTip(
-        lab ? tr("Press to connect to a cluster")
-        : status.isMember()
-            ? tr("Others join at %1. Press to change this connection.").arg(status.address())
-            : tr("Press to change this connection."));
+    button.setToolTip(lab ? tr("Connect to a cluster")
+                      : status.isMember()
+                          ? tr("Edit this connection (join address: %1)").arg(status.address())
+                          : tr("Edit this connection"));
 }
 
 void ClusterTitle::refreshLabSummary() {
@@ -107,7 +108,7 @@ void ClusterTitle::refreshLabSummary() {
     }
     const QString nodes = tr("%n node(s)", nullptr, static_cast<int>(frame.nodes.size()));
     m_parts.banner->setNote(
-        frame.live ? nodes : tr("%1, seed %2").arg(nodes).arg(frame.script->cluster.seed));
+        frame.live ? nodes : tr("%1, random seed %2").arg(nodes).arg(frame.script->cluster.seed));
 }
 
 void ClusterTitle::onStatusUpdated() {

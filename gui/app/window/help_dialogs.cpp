@@ -64,25 +64,26 @@ void showShortcuts(const WindowMenus& menus, QWidget* parent) {
         lines.append(
             {action->shortcut().toString(QKeySequence::NativeText), stripMnemonic(*action)});
     }
-    lines.append({QStringLiteral("Space"), HelpDialogs::tr("Run the lab or stop it")});
-    lines.append({QStringLiteral("Ctrl+Z"), HelpDialogs::tr("Undo what was done in the lab")});
-    lines.append({QStringLiteral("Ctrl+Shift+Z"), HelpDialogs::tr("Do it again")});
-    lines.append(
-        {QStringLiteral("K, P, R, L"),
-         HelpDialogs::tr("Kill, pause or resume, restart, make leave the selected nodes")});
+    lines.append({QStringLiteral("Space"), HelpDialogs::tr("Run or pause the lab")});
+    lines.append({QStringLiteral("Ctrl+Z"), HelpDialogs::tr("Undo the last lab action")});
+    lines.append({QStringLiteral("Ctrl+Shift+Z"), HelpDialogs::tr("Redo the last lab action")});
+    lines.append({QStringLiteral("K, P, R, L"),
+                  HelpDialogs::tr("Selected nodes: kill, pause/resume, restart, leave")});
     lines.append({QStringLiteral("X, H"),
-                  HelpDialogs::tr("Cut the selected nodes off from the viewpoint, heal all")});
-    lines.append({QStringLiteral("+, -, 0"), HelpDialogs::tr("Zoom the map, show all of it")});
+                  HelpDialogs::tr("Cut links between selection and viewpoint, restore all links")});
+    lines.append({QStringLiteral("+, -, 0"),
+                  HelpDialogs::tr("Zoom in, zoom out, fit the map to the window")});
     lines.append({QStringLiteral("Ctrl+Enter"), HelpDialogs::tr("Send the message")});
     lines.append({QStringLiteral("Ctrl+C"), HelpDialogs::tr("Copy the selected rows")});
-    lines.append({QStringLiteral("Shift+F10"), HelpDialogs::tr("Open the menu of a row")});
-    lines.append(
-        {QStringLiteral("Esc"), HelpDialogs::tr("Clear the filter, then return to the table")});
-    lines.append({QStringLiteral("Tab"), HelpDialogs::tr("Complete a command in the console")});
+    lines.append({QStringLiteral("Shift+F10"),
+                  HelpDialogs::tr("Open the context menu for the selected row")});
+    lines.append({QStringLiteral("Esc"),
+                  HelpDialogs::tr("Clear the filter, or return to the table if it is empty")});
+    lines.append({QStringLiteral("Tab"), HelpDialogs::tr("Autocomplete a console command")});
     for (int row = 0; row < lines.size(); ++row) {
         auto* key = makeLabel(&dialog, QStringLiteral("shortcutKey"), TypeRole::Mono);
         auto* description =
-            makeLabel(&dialog, QStringLiteral("shortcutWord"), TypeRole::Body, "secondary");
+            makeLabel(&dialog, QStringLiteral("shortcutCaption"), TypeRole::Body, "secondary");
         key->setText(lines[row].first);
         description->setText(lines[row].second);
         grid->addWidget(key, row, 0);
@@ -111,11 +112,10 @@ void showAbout(QWidget* parent) {
     text->setWordWrap(true);
     text->setMinimumWidth(380);
     text->setText(
-        HelpDialogs::tr("Joins gossip clusters that speak memberlist's protocol and shows "
-                        "them live: Serf, Consul, Nomad, Alertmanager and programs of "
-                        "your own.") +
+        HelpDialogs::tr("A real-time monitor for gossip clusters based on HashiCorp memberlist, "
+                        "including Serf, Consul, Nomad, Alertmanager and custom applications.") +
         QStringLiteral("\n\n") +
-        HelpDialogs::tr("Speaks protocol 2 of 1 to 5. Qt %1. Licence: Apache-2.0.")
+        HelpDialogs::tr("Protocol version 2 (supports 1 to 5). Qt %1. License: Apache-2.0.")
             .arg(QString::fromLatin1(qVersion())));
     column->addWidget(mark);
     column->addWidget(name);

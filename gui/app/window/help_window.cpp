@@ -95,8 +95,8 @@ void HelpWindow::showPage(int page) {
 }
 
 void HelpWindow::loadChapters() {
-    QFile file(
-        QStringLiteral(":/help/%1.md").arg(tr("en", "name of the help's file in this language")));
+    QFile file(QStringLiteral(":/help/%1.md")
+                   .arg(tr("en", "base name of the help file for this language")));
     m_chapters.clear();
     if (!file.open(QIODevice::ReadOnly)) {
         return;
@@ -136,7 +136,7 @@ void HelpWindow::refresh() {
             text += QStringLiteral("# %1\n\n%2").arg(m_chapters[number].title, found);
         }
     }
-    m_text->setMarkdown(text.isEmpty() ? tr("Nothing here speaks of that.") : text);
+    m_text->setMarkdown(text.isEmpty() ? tr("No matching help topics.") : text);
     styleHeadings();
     highlightMatches(terms);
 }
@@ -200,7 +200,7 @@ void HelpWindow::retranslate() {
     setWindowTitle(tr("Help - Swimscope"));
     setAccessibleName(tr("Help"));
     m_search->setPlaceholderText(tr("Search"));
-    m_search->setAccessibleName(tr("Search the help"));
+    m_search->setAccessibleName(tr("Search help"));
     m_contents->setAccessibleName(tr("Contents"));
     m_text->setAccessibleName(tr("Help"));
     loadChapters();

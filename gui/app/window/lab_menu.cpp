@@ -38,17 +38,16 @@ QAction* LabMenu::addLabAction(const char* name, void (LabMenu::*slot)()) {
 
 void LabMenu::refresh() {
     const sim::LabFrame& frame = m_model.frame();
-    const QString disabledReason = frame.live
-                                       ? tr("Real sockets go by the clock: nothing can be stopped, "
-                                            "stepped or taken back.")
-                                   : m_model.hasEnded()  ? tr("The lab has ended.")
-                                   : !m_model.hasNodes() ? tr("No lab is open")
-                                                         : QString();
+    const QString disabledReason =
+        frame.live ? tr("A live lab runs in real time and cannot be paused, stepped or rewound.")
+        : m_model.hasEnded()  ? tr("The lab has stopped.")
+        : !m_model.hasNodes() ? tr("No lab is open")
+                              : QString();
     for (QAction* action : {m_run, m_event, m_period, m_tick}) {
         setDisabledReason(*action, disabledReason);
     }
     setDisabledReason(*m_back, disabledReason.isEmpty() && frame.steps == 0
-                                   ? tr("Nothing has happened yet")
+                                   ? tr("Already at the start of the run")
                                    : disabledReason);
     m_run->setText(frame.running ? tr("&Pause") : tr("&Run"));
     m_run->setIcon(gui::icon(frame.running ? QStringLiteral("pause") : QStringLiteral("run")));
@@ -80,9 +79,9 @@ void LabMenu::stepTick() {
 
 void LabMenu::retranslate() {
     setTitle(tr("&Lab"));
-    m_event->setText(tr("Step one &event"));
-    m_period->setText(tr("Step one probe pe&riod"));
-    m_tick->setText(tr("Step one &gossip tick"));
+    m_event->setText(tr("Step to next &event"));
+    m_period->setText(tr("Step one probe &interval"));
+    m_tick->setText(tr("Step one &gossip interval"));
     m_back->setText(tr("Step &back one event"));
     m_faults->setTitle(tr("&Faults"));
     m_faults->setAccessibleName(tr("Faults"));

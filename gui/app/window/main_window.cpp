@@ -101,7 +101,7 @@ void MainWindow::connectSessionActions() {
     const WelcomePage* welcome = m_parts.welcome;
     connect(welcome, &WelcomePage::observeRequested, this, [this](const QString& seed) {
         ConnectionSettings settings;
-        settings.mode = AccessMode::ObserveTcp;
+        settings.mode = AccessMode::Observe;
         settings.seeds = QStringList{seed};
         m_parts.welcome->setError(startSession(settings));
     });
@@ -159,7 +159,7 @@ void MainWindow::connectNodeActions() {
     connect(menu, &RowMenu::fetchRequested, this, [this](const QString& name) {
         if (const NodeRecord* node = m_bridge.nodes().record(name)) {
             // The result is printed in the console.
-            m_bridge.submitLine(QStringLiteral("peek ") + node->address);
+            m_bridge.submitLine(QStringLiteral("fetch ") + node->address);
             m_layout.setConsoleVisible(true);
             m_pages.showReportedState(name, name);
         }
@@ -173,8 +173,8 @@ void MainWindow::connectClusterActions() {
             &SessionBridge::pollNow);
     connect(&pages.findings(), &FindingsPage::pollRequested, &m_bridge, &SessionBridge::pollNow);
     connect(&pages.findings(), &FindingsPage::lookupRequested, this,
-            [this] { m_bridge.submitLine(QStringLiteral("find")); });
-    const auto measure = [this] { m_sending.submitLine(QStringLiteral("links")); };
+            [this] { m_bridge.submitLine(QStringLiteral("locate")); });
+    const auto measure = [this] { m_sending.submitLine(QStringLiteral("connectivity")); };
     connect(&pages.connectivity(), &ConnectivityPage::measureRequested, this, measure);
     connect(&pages.findings(), &FindingsPage::measureRequested, this, measure);
 }
@@ -268,7 +268,7 @@ void MainWindow::updateRecentClusters() {
     m_parts.welcome->setRecent((recent + unused).mid(0, kMaxRecent),
                                QDateTime::currentMSecsSinceEpoch());
     setDisabledReason(*m_menus.recent->menuAction(),
-                      recent.isEmpty() ? tr("No cluster has been connected to yet") : QString());
+                      recent.isEmpty() ? tr("No recent connections") : QString());
 }
 
 void MainWindow::tick() {

@@ -15,6 +15,7 @@
 #include "gui/app/window/main_window.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/lab/lab_page.h"
+#include "gui/lab/lessons/lesson_card.h"
 #include "gui/lab/runs/comparison_formatter.h"
 #include "gui/lab/runs/new_lab_dialog.h"
 #include "gui/models/common/text_format.h"
@@ -116,6 +117,9 @@ void ScreenshotTour::captureWelcomeScreen(MainWindow& window, const QString& dir
 
 void ScreenshotTour::start() {
     m_directory.mkpath(QStringLiteral("."));
+    if (auto* lesson = m_window.findChild<LessonCard*>()) {
+        lesson->setAutoPlay(true);
+    }
     QTimer::singleShot(m_seconds * 500, this, &ScreenshotTour::runScenario);
     QTimer::singleShot(m_seconds * 1000, this, &ScreenshotTour::captureAll);
 }
@@ -167,7 +171,7 @@ void ScreenshotTour::runScenario() {
                    /*text=*/false});
     m_bridge.ping(peers.first());
     m_bridge.send({{}, QByteArrayLiteral("deploy v42"), /*reliable=*/false, /*text=*/true});
-    m_bridge.submitLine(QStringLiteral("send nobody-here hello"));
+    m_bridge.submitLine(QStringLiteral("send no-such-node hello"));
 }
 
 void ScreenshotTour::captureAll() {
@@ -225,11 +229,11 @@ void ScreenshotTour::captureTheme(const QString& theme) {
     const bool polling = m_bridge.memberViews().isPolling();
     if (polling || m_bridge.status().lab() != LabKind::None) {
         m_window.showView(SideBar::MemberViews);
-        capture(QStringLiteral("beliefs-") + theme);
+        capture(QStringLiteral("member-views-") + theme);
     }
     if (polling) {
         m_window.showView(SideBar::Connectivity);
-        capture(QStringLiteral("links-") + theme);
+        capture(QStringLiteral("connectivity-") + theme);
         m_window.showView(SideBar::Findings);
         capture(QStringLiteral("findings-") + theme);
     }
@@ -260,9 +264,9 @@ void ScreenshotTour::capture(const QString& name) {
 QString ScreenshotTour::summary(SessionBridge& bridge) {
     const NodeTableModel& nodes = bridge.nodes();
     const SessionStatus& status = bridge.status();
-    QString text = formatField(QStringLiteral("member"),
+    QString text = formatField(QStringLiteral("local node"),
                                status.nodeName() + QStringLiteral(" at ") + status.address());
-    text += formatField(QStringLiteral("dialect"), status.app());
+    text += formatField(QStringLiteral("application"), status.app());
     text += formatField(QStringLiteral("encrypted"),
                         status.encrypted() ? QStringLiteral("yes") : QStringLiteral("no"));
     text += formatField(QStringLiteral("health score"), QString::number(status.healthScore()));
@@ -281,7 +285,7 @@ QString ScreenshotTour::summary(SessionBridge& bridge) {
     }
     text += formatField(QStringLiteral("states"), states.join(QStringLiteral(", ")));
     text += QStringLiteral("\nmembers\n") + membersText(nodes);
-    text += QStringLiteral("\nevents (the last of %1)\n").arg(bridge.events().totalCount()) +
+    text += QStringLiteral("\nevents (most recent, %1 total)\n").arg(bridge.events().totalCount()) +
             tailText(bridge.events(), kEventLines);
     text += QStringLiteral("\nmessages\n") + tailText(bridge.messages(), kEventLines);
     return text;

@@ -21,7 +21,7 @@ namespace {
 /// Increment when docks or columns change so much that a saved layout no longer fits.
 constexpr int kLayoutVersion = 1;
 /// Increment when the node table's columns or their widths change.
-constexpr int kColumnsVersion = 4;
+constexpr int kColumnsVersion = 5;
 
 const QStringList& themeNames() {
     static const QStringList names{QStringLiteral("system"), QStringLiteral("light"),

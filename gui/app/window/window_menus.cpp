@@ -94,11 +94,11 @@ void WindowMenus::makeFileMenu() {
     lessons = addSubmenu(m_file, "lessonsMenu");
     lessons->setIcon(icon(QStringLiteral("lab")));
     copyLesson = createAction(lessons, "actionCopyLesson", {}, QStringLiteral("copy"));
-    userLessons = createAction(lessons, "actionOwnLessons");
+    userLessons = createAction(lessons, "actionCustomLessons");
     openRun = createAction(m_file, "actionOpenRun", QKeySequence(QStringLiteral("Ctrl+O")));
     saveRun = createAction(m_file, "actionSaveRun", QKeySequence(QStringLiteral("Ctrl+S")));
     exportImage =
-        createAction(m_file, "actionExportPicture", QKeySequence(QStringLiteral("Ctrl+Shift+E")),
+        createAction(m_file, "actionExportImage", QKeySequence(QStringLiteral("Ctrl+Shift+E")),
                      QStringLiteral("export"));
     exportRows = createAction(m_file, "actionExportRows", QKeySequence(QStringLiteral("Ctrl+E")));
     exportCounters = createAction(m_file, "actionExportCounters");
@@ -128,9 +128,9 @@ void WindowMenus::makeEditMenu() {
 
 void WindowMenus::makeViewMenu() {
     m_view = addMenu("viewMenu");
-    const QStringList names{QStringLiteral("nodes"),  QStringLiteral("beliefs"),
-                            QStringLiteral("links"),  QStringLiteral("findings"),
-                            QStringLiteral("events"), QStringLiteral("messages"),
+    const QStringList names{QStringLiteral("nodes"),        QStringLiteral("member-views"),
+                            QStringLiteral("connectivity"), QStringLiteral("findings"),
+                            QStringLiteral("events"),       QStringLiteral("messages"),
                             QStringLiteral("lab")};
     for (int i = 0; i < names.size(); ++i) {
         const QString name = QStringLiteral("actionView%1").arg(i);
@@ -173,10 +173,12 @@ void WindowMenus::makeViewMenu() {
 
 void WindowMenus::makeClusterMenu() {
     m_cluster = addMenu("clusterMenu");
-    m_accessMode = addSubmenu(m_cluster, "contactMenu");
+    m_accessMode = addSubmenu(m_cluster, "modeMenu");
     accessModes = addChoices(
-        m_accessMode, {QStringLiteral("actionContactPeek"), QStringLiteral("actionContactTap"),
-                       QStringLiteral("actionContactJoin")});
+        m_accessMode, {QStringLiteral("actionModeObserve"), QStringLiteral("actionModeTcpOnly"),
+                       QStringLiteral("actionModeJoin")});
+    // The menu shows Observe first, but the list is indexed by AccessMode.
+    accessModes.swapItemsAt(0, 1);
     m_cluster->addSeparator();
     nextNode = createAction(m_cluster, "actionNextNode", QKeySequence(QStringLiteral("Ctrl+Down")));
     previousNode =
@@ -208,32 +210,32 @@ void WindowMenus::retranslate() {
     m_file->setTitle(tr("&File"));
     connectTo->setText(tr("&Connect…"));
     connectTo->setIconText(tr("Connect"));
-    recent->setTitle(tr("&Recent"));
+    recent->setTitle(tr("&Recent connections"));
     startPage->setText(tr("Start &page"));
-    openDemo->setText(tr("Open the &demo"));
+    openDemo->setText(tr("Open &demo cluster"));
     openLab->setText(tr("New &lab…"));
     lessons->setTitle(tr("Lesso&ns"));
-    copyLesson->setText(tr("&Copy this lesson to edit it…"));
-    userLessons->setText(tr("&Folder of your own lessons"));
-    openRun->setText(tr("&Open a lab run or script…"));
-    saveRun->setText(tr("&Save the lab run…"));
-    exportImage->setText(tr("&Export this view as a picture…"));
-    exportRows->setText(tr("Export this view’s ro&ws…"));
-    exportCounters->setText(tr("Export the lab’s coun&ters…"));
+    copyLesson->setText(tr("Save a &copy of this lesson…"));
+    userLessons->setText(tr("Open custom lessons &folder"));
+    openRun->setText(tr("&Open lab run or script…"));
+    saveRun->setText(tr("&Save lab run…"));
+    exportImage->setText(tr("&Export as image…"));
+    exportRows->setText(tr("Export ta&ble…"));
+    exportCounters->setText(tr("Export lab coun&ters…"));
     disconnect->setText(tr("D&isconnect"));
     disconnect->setIconText(tr("Disconnect"));
     quit->setText(tr("&Quit"));
     m_edit->setTitle(tr("&Edit"));
-    undo->setText(tr("&Undo in the lab") + QStringLiteral("\tCtrl+Z"));
-    redo->setText(tr("&Redo in the lab") + QStringLiteral("\tCtrl+Shift+Z"));
+    undo->setText(tr("&Undo lab action") + QStringLiteral("\tCtrl+Z"));
+    redo->setText(tr("&Redo lab action") + QStringLiteral("\tCtrl+Shift+Z"));
     find->setText(tr("&Find"));
     copyRows->setText(tr("&Copy rows"));
     copyJson->setText(tr("Copy rows as &JSON"));
-    clearConsole->setText(tr("Clear the con&sole"));
+    clearConsole->setText(tr("Clear con&sole"));
     m_view->setTitle(tr("&View"));
     views[0]->setText(tr("&Nodes"));
-    views[1]->setText(tr("&Beliefs"));
-    views[2]->setText(tr("Lin&ks"));
+    views[1]->setText(tr("Member &views"));
+    views[2]->setText(tr("Connectivit&y"));
     views[3]->setText(tr("Find&ings"));
     views[4]->setText(tr("&Events"));
     views[5]->setText(tr("&Messages"));
@@ -241,36 +243,36 @@ void WindowMenus::retranslate() {
     details->setText(tr("Node &details"));
     console->setText(tr("&Console"));
     m_theme->setTitle(tr("&Theme"));
-    themes[0]->setText(tr("As the desktop"));
+    themes[0]->setText(tr("System"));
     themes[1]->setText(tr("Light"));
     themes[2]->setText(tr("Dark"));
     m_language->setTitle(tr("&Language"));
-    m_motion->setTitle(tr("&How things move"));
-    motions[0]->setText(tr("As the desktop"));
+    m_motion->setTitle(tr("Animati&ons"));
+    motions[0]->setText(tr("System"));
     motions[1]->setText(tr("Full"));
     motions[2]->setText(tr("Reduced"));
     languages[0]->setText(tr("System"));
     languages[1]->setText(QStringLiteral("English"));
     languages[2]->setText(QStringLiteral("简体中文"));
     zoomIn->setText(tr("&Zoom in"));
-    zoomOut->setText(tr("Zoom &out"));
-    zoomReset->setText(tr("Normal &size"));
+    zoomOut->setText(tr("Zoom o&ut"));
+    zoomReset->setText(tr("Actual &size"));
     resetLayout->setText(tr("&Reset layout"));
-    fullScreen->setText(tr("F&ull screen"));
+    fullScreen->setText(tr("&Full screen"));
     projector->setText(tr("&Projector mode"));
     m_cluster->setTitle(tr("&Cluster"));
-    m_accessMode->setTitle(tr("&Contact"));
-    accessModes[0]->setText(tr("&Peek: read only"));
-    accessModes[1]->setText(tr("&Tap: read and ping"));
-    accessModes[2]->setText(tr("&Join: be a member"));
+    m_accessMode->setTitle(tr("M&ode"));
+    accessModes[0]->setText(tr("Observe (&TCP only)"));
+    accessModes[1]->setText(tr("&Observe"));
+    accessModes[2]->setText(tr("&Join"));
     nextNode->setText(tr("Ne&xt node"));
     previousNode->setText(tr("&Previous node"));
-    ping->setText(tr("P&ing the selected node"));
-    message->setText(tr("&Message to the selected node…"));
-    kill->setText(tr("&Kill the selected node"));
-    restart->setText(tr("&Restart the selected node"));
-    copyAddress->setText(tr("Copy the &address to join at"));
-    alerts->setText(tr("Alerts on the &desktop"));
+    ping->setText(tr("P&ing node"));
+    message->setText(tr("Send &message to node…"));
+    kill->setText(tr("&Kill node"));
+    restart->setText(tr("&Restart node"));
+    copyAddress->setText(tr("Copy join &address"));
+    alerts->setText(tr("&Desktop notifications"));
     m_help->setTitle(tr("&Help"));
     help->setText(tr("Swimscope &help"));
     shortcuts->setText(tr("&Keyboard shortcuts"));

@@ -118,14 +118,14 @@ void WindowWidgets::makeBars(QMainWindow& window, SessionBridge& bridge) {
     banner = new ConnectionBanner(bridge.status(), bannerBar);
     banner->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     auto* container = new QWidget(bannerBar);
-    container->setObjectName(QStringLiteral("contactBars"));
+    container->setObjectName(QStringLiteral("modeBars"));
     container->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     headline = new HeadlineBar(bridge.findings(), container);
     auto* column = makeColumn(container);
     column->addWidget(banner);
     column->addWidget(headline);
     bannerBar->addWidget(container);
-    sideToolBar = makeBar(window, Qt::LeftToolBarArea, QStringLiteral("railBar"));
+    sideToolBar = makeBar(window, Qt::LeftToolBarArea, QStringLiteral("sideBarMenu"));
     sideBar = new SideBar(sideToolBar);
     sideBar->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Expanding);
     sideToolBar->addWidget(sideBar);
@@ -185,9 +185,9 @@ void WindowWidgets::retranslate() {
     };
     name(*detailsDock, tr("Node details"));
     name(*consoleDock, tr("Console"));
-    toolBar->setAccessibleName(tr("Tool bar"));
-    bannerBar->setAccessibleName(tr("Contact with the cluster"));
-    sideToolBar->setAccessibleName(tr("Views"));
+    toolBar->setAccessibleName(tr("Toolbar"));
+    bannerBar->setAccessibleName(tr("Connection status"));
+    sideToolBar->setAccessibleName(tr("Navigation"));
 }
 
 }  // namespace swimscope::gui

@@ -1,9 +1,11 @@
 #include "gui/lab/lessons/lesson_card.h"
 
+#include <QCheckBox>
 #include <QDialog>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QStringList>
 #include <QToolButton>
 #include <QVBoxLayout>
@@ -14,11 +16,8 @@
 #include "gui/lab/lessons/lesson_progress.h"
 #include "gui/lab/lessons/lesson_text.h"
 #include "gui/lab/lessons/prediction_panel.h"
-#include "gui/lab/timeline/time_text.h"
 #include "gui/models/common/engine_text.h"
-#include "gui/models/common/text_format.h"
 #include "gui/models/lab/lab_model.h"
-#include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -95,34 +94,39 @@ QWidget* LessonCard::makeCaptionArea() {
     m_caption->setFont(large);
     m_caption->setWordWrap(true);
     m_caption->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_problems = makeLabel(area, QStringLiteral("lessonProblems"), TypeRole::Small, "error");
+    m_problems->setWordWrap(true);
     auto* column = new QVBoxLayout(area);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(6);
     column->addWidget(m_caption);
     column->addStretch(1);
-    column->addWidget(makeAssertionArea());
+    column->addWidget(m_problems);
+    column->addWidget(makePlaybackRow());
     return area;
 }
 
-QWidget* LessonCard::makeAssertionArea() {
-    m_assertionRow = new QWidget(m_body);
-    auto* tick = new GlyphLabel(Glyph::Ok, scaled(12), m_assertionRow);
-    m_passedLabel = makeLabel(m_assertionRow, QStringLiteral("lessonHeld"), TypeRole::Small, "ok");
-    m_passedLabel->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    m_problems = makeLabel(m_body, QStringLiteral("lessonProblems"), TypeRole::Small, "error");
-    m_problems->setWordWrap(true);
-    auto* row = new QHBoxLayout(m_assertionRow);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(6);
-    row->addWidget(tick);
-    row->addWidget(m_passedLabel, 1);
+QWidget* LessonCard::makePlaybackRow() {
     auto* container = new QWidget(m_body);
-    auto* column = new QVBoxLayout(container);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
-    column->addWidget(m_assertionRow);
-    column->addWidget(m_problems);
+    m_autoPlay = new QCheckBox(container);
+    m_autoPlay->setObjectName(QStringLiteral("lessonAutoPlay"));
+    m_continueButton = makeButton(container, QStringLiteral("lessonContinue"), "primary");
+    // Reserve the button's space, so that the map is not resized at every pause.
+    QSizePolicy policy = m_continueButton->sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    m_continueButton->setSizePolicy(policy);
+    auto* row = new QHBoxLayout(container);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(m_autoPlay);
+    row->addStretch(1);
+    row->addWidget(m_continueButton);
+    connect(m_autoPlay, &QCheckBox::toggled, m_guide, &LessonGuide::setAutoPlay);
+    connect(m_continueButton, &QPushButton::clicked, m_guide, &LessonGuide::resume);
     return container;
+}
+
+void LessonCard::setAutoPlay(bool enabled) {
+    m_autoPlay->setChecked(enabled);
 }
 
 void LessonCard::setCollapsed(bool collapsed) {
@@ -131,7 +135,7 @@ void LessonCard::setCollapsed(bool collapsed) {
     m_collapseButton->setIcon(
         icon(collapsed ? QStringLiteral("chevron-up") : QStringLiteral("chevron-down"),
              IconTone::Secondary));
-    const QString label = collapsed ? tr("Show the lesson") : tr("Fold the lesson");
+    const QString label = collapsed ? tr("Expand lesson") : tr("Collapse lesson");
     m_collapseButton->setToolTip(label);
     m_collapseButton->setAccessibleName(label);
 }
@@ -160,15 +164,17 @@ void LessonCard::refresh() {
         return Q_EMIT captionChanged({});
     }
     updateCaption();
-    // Expand the card so that a pending question or its explanation is visible.
-    if ((m_guide->isAwaitingAnswer() || m_guide->isShowingExplanation()) && m_collapsed) {
+    updateContinueButton();
+    const bool isPaused = m_guide->isPausedAtCaption() || m_guide->isAwaitingAnswer() ||
+                          m_guide->isShowingExplanation();
+    // Expand the card so that the reason for the pause is visible.
+    if (isPaused && m_collapsed) {
         setCollapsed(false);
     }
     m_prediction->refresh();
     updatePredictionWidth();
-    updateAssertions();
-    const std::pair last(m_guide->step(),
-                         m_guide->isAwaitingAnswer() || m_guide->isShowingExplanation());
+    updateProblems();
+    const std::pair last(m_guide->step(), isPaused);
     if (std::exchange(m_lastStep, last) != last) {
         Q_EMIT stepChanged();
     }
@@ -177,33 +183,31 @@ void LessonCard::refresh() {
 void LessonCard::updateCaption() {
     const auto step = static_cast<int>(m_guide->step());
     const auto steps = static_cast<int>(m_guide->stepCount());
-    m_step->setText(m_guide->isFinished() ? tr("The lesson is over; the lab can run on")
+    m_step->setText(m_guide->isFinished() ? tr("Lesson complete")
                                           : tr("Step %1 of %2").arg(std::max(1, step)).arg(steps));
     m_title->setText(LessonText::localize(m_guide->script()->title));
     m_progress->setSteps(step, steps);
     const sim::Caption* caption = m_guide->caption();
     const QString text = caption != nullptr ? LessonText::localize(caption->text)
-                                            : tr("The lesson begins when the lab runs.");
+                                            : tr("Run the simulation to start the lesson.");
     m_caption->setText(text);
     m_caption->setAccessibleName(text);
     Q_EMIT captionChanged(text);
 }
 
-void LessonCard::updateAssertions() {
-    QStringList passed;
-    for (const LessonGuide::PassedAssertion& each : m_guide->passedAssertions()) {
-        // Include the time, because the assertion may no longer be true.
-        passed << tr("at %1: %2")
-                      .arg(TimeText::formatDuration(each.at.time_since_epoch()),
-                           LessonText::formatAssertion(m_model, *each.assertion));
+/// The card keeps the focus while the button is hidden, so that Space continues at every caption.
+void LessonCard::updateContinueButton() {
+    const bool visible = m_guide->isPausedAtCaption();
+    if (!visible && m_continueButton->hasFocus()) {
+        setFocus();
     }
-    m_assertionRow->setVisible(!passed.isEmpty());
-    if (!passed.isEmpty()) {
-        m_passedLabel->setText(tr("%1 of %2 held, %3")
-                                   .arg(QString::number(passed.size()),
-                                        QString::number(m_guide->assertionCount()), passed.last()));
-        m_passedLabel->setToolTip(TextFormat::toolTip(passed.join(QLatin1Char('\n'))));
+    m_continueButton->setVisible(visible);
+    if (visible && hasFocus()) {
+        m_continueButton->setFocus();
     }
+}
+
+void LessonCard::updateProblems() {
     QStringList problems;
     const auto& failures = m_model.frame().problems;
     for (std::size_t i = 0; i < std::min(failures.size(), kMaxProblems); ++i) {
@@ -213,7 +217,8 @@ void LessonCard::updateAssertions() {
         problems << tr("and %n more", nullptr, static_cast<int>(failures.size() - kMaxProblems));
     }
     m_problems->setText(problems.join(QLatin1Char('\n')));
-    m_problems->setVisible(!problems.isEmpty());
+    // Assertions describe the unmodified script. They are expected to fail after a user's action.
+    m_problems->setVisible(!problems.isEmpty() && !m_model.frame().canUndo);
 }
 
 void LessonCard::showTranscript() {
@@ -229,7 +234,7 @@ void LessonCard::showTranscript() {
         m_transcriptDialog->resize(scaled(560), scaled(420));
     }
     m_transcriptDialog->setWindowTitle(LessonText::localize(m_guide->script()->title));
-    m_transcriptText->setAccessibleName(tr("The whole lesson"));
+    m_transcriptText->setAccessibleName(tr("Lesson transcript"));
     m_transcriptText->setPlainText(LessonText::formatTranscript(m_model, *m_guide->script()));
     m_transcriptDialog->show();
     m_transcriptDialog->raise();
@@ -237,8 +242,13 @@ void LessonCard::showTranscript() {
 
 void LessonCard::retranslate() {
     setAccessibleName(tr("Lesson"));
-    m_transcriptButton->setToolTip(tr("Show as text"));
-    m_transcriptButton->setAccessibleName(tr("Show as text"));
+    m_transcriptButton->setToolTip(tr("Show transcript"));
+    m_transcriptButton->setAccessibleName(tr("Show transcript"));
+    m_autoPlay->setText(tr("Auto-play"));
+    m_autoPlay->setAccessibleName(m_autoPlay->text());
+    m_autoPlay->setToolTip(tr("Play without pausing at captions"));
+    m_continueButton->setText(tr("Continue"));
+    m_continueButton->setAccessibleName(m_continueButton->text());
     setCollapsed(m_collapsed);
     refresh();
 }

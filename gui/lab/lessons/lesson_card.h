@@ -5,9 +5,11 @@
 #include <utility>
 
 class QBoxLayout;
+class QCheckBox;
 class QDialog;
 class QLabel;
 class QPlainTextEdit;
+class QPushButton;
 class QToolButton;
 
 namespace swimscope::gui {
@@ -18,7 +20,7 @@ class LessonGuide;
 class LessonProgress;
 class PredictionPanel;
 
-/// Shows the current lesson caption, its prediction question and the assertions that have passed.
+/// Shows the current lesson caption, its prediction question and any failed script assertions.
 /// Hidden if the script has no captions or questions. Kept as one class because the current step
 /// determines the state of every part.
 class LessonCard final : public QFrame {
@@ -32,6 +34,8 @@ public:
     bool hasLesson() const;
     /// Stacks the caption and the question vertically instead of side by side.
     void setNarrow(bool narrow);
+    /// Sets the "Auto-play" check box, which turns off the pauses at captions.
+    void setAutoPlay(bool enabled);
     PredictionPanel& prediction() const { return *m_prediction; }
     const LessonCues& cues() const { return *m_cues; }
 
@@ -45,11 +49,12 @@ Q_SIGNALS:
 private:
     QWidget* makeHeader();
     QWidget* makeCaptionArea();
-    QWidget* makeAssertionArea();
+    QWidget* makePlaybackRow();
     void refresh();
     void updateCaption();
+    void updateContinueButton();
     void updatePredictionWidth();
-    void updateAssertions();
+    void updateProblems();
     void showTranscript();
     void retranslate();
 
@@ -64,8 +69,8 @@ private:
     QWidget* m_body;
     QBoxLayout* m_sides;
     QLabel* m_caption;
-    QWidget* m_assertionRow;
-    QLabel* m_passedLabel;
+    QCheckBox* m_autoPlay;
+    QPushButton* m_continueButton;
     QLabel* m_problems;
     PredictionPanel* m_prediction;
     bool m_collapsed = false;

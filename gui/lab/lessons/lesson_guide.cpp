@@ -3,24 +3,14 @@
 #include <algorithm>
 #include <tuple>
 
-#include "gui/lab/lessons/lesson_text.h"
 #include "gui/models/lab/lab_model.h"
 
 namespace swimscope::gui {
 
 namespace {
 
-/// At high speed, the run may advance past a question before the pause takes effect. If it
-/// overshoots by more than this duration, the guide seeks back to the question.
+/// If the run has passed a pause point by more than this duration, the guide seeks back to it.
 constexpr base::Duration kOvershoot = std::chrono::milliseconds(100);
-
-/// Returns true if the assertion on the given script line failed.
-bool hasAssertionFailed(const sim::LabFrame& frame, std::size_t line) {
-    return std::any_of(frame.problems.begin(), frame.problems.end(),
-                       [line](const base::Phrase& problem) {
-                           return LessonText::parseLineNumber(problem.english()) == line;
-                       });
-}
 
 }  // namespace
 
@@ -32,7 +22,6 @@ LessonGuide::LessonGuide(LabModel& model, QObject* parent) : QObject(parent), m_
 void LessonGuide::loadScript() {
     m_script = m_model.frame().script;
     m_steps.clear();
-    m_assertions.clear();
     m_answers.clear();
     m_marks = nullptr;
     m_pauseReason = PauseReason::None;
@@ -42,10 +31,8 @@ void LessonGuide::loadScript() {
         return;
     }
     for (const sim::ScriptEntry& entry : m_script->entries) {
-        if (std::holds_alternative<sim::ScriptAssertion>(entry.content)) {
-            m_assertions.push_back(&entry);
-        } else if (std::holds_alternative<sim::Caption>(entry.content) ||
-                   std::holds_alternative<sim::Prediction>(entry.content)) {
+        if (std::holds_alternative<sim::Caption>(entry.content) ||
+            std::holds_alternative<sim::Prediction>(entry.content)) {
             m_steps.push_back({entry.at, &entry});
         }
     }
@@ -57,30 +44,30 @@ void LessonGuide::updateStepTimes() {
     resolveStepTimes(m_steps, m_marks.get());
 }
 
-const sim::ScriptEntry* LessonGuide::findReachedQuestion(base::Instant before,
+std::optional<LessonGuide::Pause> LessonGuide::findPause(base::Instant before,
                                                          base::Instant now) const {
-    for (const LessonStep& step : m_steps) {
-        const bool isQuestion = std::holds_alternative<sim::Prediction>(step.entry->content);
-        if (isQuestion && step.at > before && step.at <= now &&
-            !m_answers.contains(step.entry->line)) {
-            return step.entry;
+    std::optional<Pause> first;
+    const auto consider = [&](base::Instant at, PauseReason reason) {
+        if (at > before && at <= now &&
+            (!first || std::tie(at, reason) < std::tie(first->at, first->reason))) {
+            first = Pause{at, reason};
         }
-    }
-    return nullptr;
-}
-
-/// Considers only questions that the user answered, so that the run does not pause to explain a
-/// skipped question.
-const sim::Prediction* LessonGuide::findRevealedQuestion(base::Instant before,
-                                                         base::Instant now) const {
+    };
     for (const LessonStep& step : m_steps) {
         const auto* prediction = std::get_if<sim::Prediction>(&step.entry->content);
-        if (prediction != nullptr && prediction->answeredAt > before &&
-            prediction->answeredAt <= now && m_answers.contains(step.entry->line)) {
-            return prediction;
+        if (prediction != nullptr && m_answers.contains(step.entry->line)) {
+            // The run does not pause to explain a question that the user skipped.
+            consider(prediction->answeredAt, PauseReason::Explanation);
+        } else if (prediction != nullptr) {
+            consider(step.at, PauseReason::Question);
+        } else if (!m_autoPlay) {
+            consider(step.at, PauseReason::Caption);
         }
     }
-    return nullptr;
+    if (!first && hasSteps()) {
+        consider(base::Instant(m_script->duration), PauseReason::None);
+    }
+    return first;
 }
 
 void LessonGuide::onFrame() {
@@ -91,7 +78,7 @@ void LessonGuide::onFrame() {
     } else if (frame.marks != m_marks) {
         updateStepTimes();
     }
-    // A lab on real sockets cannot be paused, and a seek should not stop at questions.
+    // A lab on real sockets cannot be paused, and a seek should not stop at captions or questions.
     const bool isPlaying = frame.running && !frame.live && !frame.seekProgress;
     const base::Instant before = m_lastTime;
     m_lastTime = frame.now;
@@ -105,13 +92,10 @@ void LessonGuide::onFrame() {
         const bool left =
             m_stopped && (frame.running || (!frame.seekProgress && !isAtPausePoint()));
         m_pauseReason = left ? PauseReason::None : m_pauseReason;
-    } else if (isPlaying) {
-        if (const sim::ScriptEntry* prediction = findReachedQuestion(before, frame.now)) {
-            pauseAt(PauseReason::Question, prediction->at);
-        } else if (const sim::Prediction* revealed = findRevealedQuestion(before, frame.now)) {
-            pauseAt(PauseReason::Explanation, revealed->answeredAt);
-        } else if (hasSteps() && isFinished() && before < base::Instant(m_script->duration)) {
-            pauseAt(PauseReason::None, base::Instant(m_script->duration));
+    }
+    if (m_pauseReason == PauseReason::None && isPlaying) {
+        if (const auto pause = findPause(before, frame.now)) {
+            startPause(*pause);
         }
     }
     if (const Progress now = progress(); scriptChanged || now != m_progress) {
@@ -121,18 +105,30 @@ void LessonGuide::onFrame() {
 }
 
 bool LessonGuide::isAtPausePoint() const {
+    if (isPausedAtCaption()) {
+        return step() > 0 && m_steps[step() - 1].at == m_pauseTime;
+    }
     const sim::ScriptEntry* prediction = questionEntry();
     return prediction != nullptr &&
            (isAwaitingAnswer() ? m_steps[step() - 1].at == prediction->at : isAnswerRevealed());
 }
 
-void LessonGuide::pauseAt(PauseReason reason, base::Instant at) {
-    m_pauseReason = reason;
+void LessonGuide::startPause(const Pause& pause) {
+    m_pauseReason = pause.reason;
+    m_pauseTime = pause.at;
     m_stopped = false;
-    if (m_model.frame().now - at > kOvershoot) {
-        m_model.request(sim::SeekTime{at, sim::kNoBranch});
+    // Above real-time speed, the run would overshoot before a pause request takes effect.
+    if (m_model.frame().speed > 1 || m_model.frame().now - pause.at > kOvershoot) {
+        m_model.request(sim::SeekTime{pause.at, sim::kNoBranch});
     } else {
         m_model.request(sim::PausePlayback{});
+    }
+}
+
+void LessonGuide::setAutoPlay(bool enabled) {
+    m_autoPlay = enabled;
+    if (enabled && isPausedAtCaption()) {
+        resume();
     }
 }
 
@@ -157,13 +153,8 @@ std::optional<base::Instant> LessonGuide::stepTime(std::size_t step) const {
 }
 
 LessonGuide::Progress LessonGuide::progress() const {
-    const auto now = m_model.frame().now;
-    const auto checked = std::count_if(m_assertions.begin(), m_assertions.end(),
-                                       [now](const auto* entry) { return entry->at <= now; });
-    return {step(),        static_cast<std::size_t>(checked),
-            m_pauseReason, m_model.frame().problems.size(),
-            isFinished(),  isAnswerRevealed(),
-            m_taskDone};
+    return {step(),       m_pauseReason,      m_model.frame().problems.size(),
+            isFinished(), isAnswerRevealed(), m_taskDone};
 }
 
 void LessonGuide::clearAnswersAfter(base::Instant now) {
@@ -219,27 +210,6 @@ void LessonGuide::resume() {
     m_pauseReason = PauseReason::None;
     m_model.request(sim::ResumePlayback{});
     Q_EMIT changed();
-}
-
-std::vector<LessonGuide::PassedAssertion> LessonGuide::passedAssertions() const {
-    std::vector<PassedAssertion> found;
-    for (const sim::ScriptEntry* entry : m_assertions) {
-        if (entry->at <= m_model.frame().now && !hasAssertionFailed(m_model.frame(), entry->line)) {
-            found.push_back({entry->at, &std::get<sim::ScriptAssertion>(entry->content)});
-        }
-    }
-    for (std::size_t i = 0; isFinished() && i < m_script->finalAssertions.size(); ++i) {
-        const sim::ScriptEntry& entry = m_script->finalAssertions[i];
-        if (!hasAssertionFailed(m_model.frame(), entry.line)) {
-            found.push_back({base::Instant(m_script->duration),
-                             &std::get<sim::ScriptAssertion>(entry.content)});
-        }
-    }
-    return found;
-}
-
-std::size_t LessonGuide::assertionCount() const {
-    return m_assertions.size() + (m_script != nullptr ? m_script->finalAssertions.size() : 0);
 }
 
 }  // namespace swimscope::gui

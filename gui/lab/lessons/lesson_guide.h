@@ -13,9 +13,9 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// Tracks progress through a lesson script: the current caption, the open question and the passed
-/// assertions. Pauses the run at each question so that the user can predict what happens, and again
-/// when the answer is revealed so that the user can read the explanation.
+/// Tracks progress through a lesson script: the current caption and the open question. Pauses the
+/// run at each caption (unless auto-play is on), at each question so that the user can predict what
+/// happens, and when the answer is revealed so that the user can read the explanation.
 class LessonGuide final : public QObject {
     Q_OBJECT
 
@@ -34,6 +34,10 @@ public:
     std::optional<base::Instant> stepTime(std::size_t step) const;
     /// Returns the current caption, or null before the first one.
     const sim::Caption* caption() const;
+    /// Returns true while the run is paused so that the user can read caption().
+    bool isPausedAtCaption() const { return m_pauseReason == PauseReason::Caption; }
+    /// Turns the pauses at captions off or on. Questions always pause the run.
+    void setAutoPlay(bool enabled);
     /// Returns the most recent question, or null before the first one.
     const sim::Prediction* question() const;
     /// Returns true while the run is paused for an answer to question().
@@ -48,12 +52,6 @@ public:
     void setAnswer(int choice);
     /// Resumes the run, whether or not the question was answered.
     void resume();
-    struct PassedAssertion {
-        base::Instant at{};
-        const sim::ScriptAssertion* assertion = nullptr;
-    };
-    /// Returns the assertions that have been checked so far and passed, oldest first.
-    std::vector<PassedAssertion> passedAssertions() const;
     /// Returns true once the run has reached the end of the script.
     bool isFinished() const;
     /// Returns the exercise that follows the lesson, or null if there is none or the lesson has not
@@ -61,46 +59,45 @@ public:
     const sim::Task* task() const;
     /// Returns true if the task has been completed, even if its condition no longer holds.
     bool isTaskDone() const { return m_taskDone; }
-    /// Returns the number of assertions in the script, including those checked at the end.
-    std::size_t assertionCount() const;
 
 Q_SIGNALS:
-    /// Emitted when the caption, question, answer or assertion results change.
+    /// Emitted when the caption, question, answer, pause or script failures change.
     void changed();
 
 private:
-    enum class PauseReason : std::uint8_t { None, Question, Explanation };
+    enum class PauseReason : std::uint8_t { None, Question, Explanation, Caption };
+    struct Pause {
+        base::Instant at{};
+        PauseReason reason = PauseReason::None;
+    };
     void onFrame();
     void loadScript();
     void updateStepTimes();
-    void pauseAt(PauseReason reason, base::Instant at);
+    void startPause(const Pause& pause);
     bool isAtPausePoint() const;
     /// Summary of the lesson state, compared between frames to decide whether to emit changed().
-    using Progress =
-        std::tuple<std::size_t, std::size_t, PauseReason, std::size_t, bool, bool, bool>;
+    using Progress = std::tuple<std::size_t, PauseReason, std::size_t, bool, bool, bool>;
     Progress progress() const;
-    /// findReachedQuestion() returns an unanswered question that the run reached in the interval
-    /// (before, now]. findRevealedQuestion() returns an answered question whose correct answer was
-    /// revealed in that interval. Both return null if there is none.
-    const sim::ScriptEntry* findReachedQuestion(base::Instant before, base::Instant now) const;
-    const sim::Prediction* findRevealedQuestion(base::Instant before, base::Instant now) const;
+    /// Returns the earliest pause that is due in the interval (before, now]. If several are due at
+    /// the same time, a question takes precedence over an explanation, and both over a caption.
+    std::optional<Pause> findPause(base::Instant before, base::Instant now) const;
     const sim::ScriptEntry* questionEntry() const;
     void clearAnswersAfter(base::Instant now);
 
     LabModel& m_model;
     std::shared_ptr<const sim::Script> m_script;
-    /// m_steps holds the captions and questions, and m_assertions holds the assertions. Both are
-    /// sorted by time.
+    /// Captions and questions, sorted by time.
     std::vector<LessonStep> m_steps;
-    std::vector<const sim::ScriptEntry*> m_assertions;
     /// Timeline marks from which the step times were computed.
     std::shared_ptr<const std::vector<sim::Mark>> m_marks;
     /// The user's choices, keyed by the script line of the question.
     std::map<std::size_t, int> m_answers;
     base::Instant m_lastTime{base::Duration(-1)};
     PauseReason m_pauseReason = PauseReason::None;
+    base::Instant m_pauseTime{};
     /// True once the lab has actually stopped for the current pause.
     bool m_stopped = false;
+    bool m_autoPlay = false;
     bool m_taskDone = false;
     Progress m_progress{};
 };

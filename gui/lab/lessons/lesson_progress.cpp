@@ -29,8 +29,8 @@ LessonProgress::LessonProgress(QWidget* parent) : QWidget(parent) {
     setFocusPolicy(Qt::TabFocus);
     setCursor(Qt::PointingHandCursor);
     onLanguageChange(*this, [this] {
-        setAccessibleName(tr("Steps of the lesson"));
-        setToolTip(tr("Click a step to go there"));
+        setAccessibleName(tr("Lesson steps"));
+        setToolTip(tr("Click a step to jump to it"));
     });
 }
 

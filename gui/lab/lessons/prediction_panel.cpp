@@ -130,10 +130,10 @@ void PredictionPanel::showTask() {
     for (const Choice& each : m_choices) {
         each.line->hide();
     }
-    m_question->setText(tr("Now you: %1").arg(LessonText::localize(m_guide.task()->text)));
+    m_question->setText(tr("Exercise: %1").arg(LessonText::localize(m_guide.task()->text)));
     m_resultLabel->setText(m_guide.isTaskDone()
-                               ? tr("Done. Well done!")
-                               : tr("Change what you like, and let the lab run on."));
+                               ? tr("Exercise complete.")
+                               : tr("Make your changes, then resume the simulation."));
     m_resultLabel->show();
     setStyleProperty(*m_resultLabel, "tone",
                      QLatin1String(m_guide.isTaskDone() ? "ok" : "secondary"));
@@ -160,14 +160,14 @@ void PredictionPanel::showResult(const QStringList& texts, int correct) {
     const char* tone = "secondary";
     QString text;
     if (isRevealed && !answer) {
-        text = tr("It was: %1").arg(texts.value(correct));
+        text = tr("Answer: %1").arg(texts.value(correct));
     } else if (isRevealed) {
-        text = *answer == correct ? tr("Right.")
-                                  : tr("Not so. Right was: %1").arg(texts.value(correct));
+        text = *answer == correct ? tr("Correct.")
+                                  : tr("Incorrect. Answer: %1").arg(texts.value(correct));
         tone = *answer == correct ? "ok" : "error";
     } else if (answer) {
         text =
-            tr("The run shows it at %1.")
+            tr("The answer is revealed at %1.")
                 .arg(TimeText::formatDuration(m_guide.question()->answeredAt.time_since_epoch()));
     }
     // Show the explanation until the user resumes the run. If the user did not answer, the run does
@@ -236,7 +236,7 @@ bool PredictionPanel::eventFilter(QObject* watched, QEvent* event) {
 }
 
 void PredictionPanel::retranslate() {
-    m_resumeButton->setText(tr("Play on"));
+    m_resumeButton->setText(tr("Continue"));
     m_resumeButton->setAccessibleName(m_resumeButton->text());
     m_next->setText(tr("Next lesson"));
     m_next->setAccessibleName(m_next->text());

@@ -56,7 +56,7 @@ LabMap::LabMap(LabModel& model, QWidget* parent)
     connect(&Zoom::instance(), &Zoom::changed, this, &LabMap::onNodes);
     connect(&MotionSettings::instance(), &MotionSettings::changed, this, [this] { onFrame(); });
     onLanguageChange(*this, [this] {
-        setAccessibleName(tr("Map of the lab"));
+        setAccessibleName(tr("Lab map"));
         announce(currentIndex());
         invalidateCache();
     });
@@ -282,8 +282,8 @@ void LabMap::paintEmpty(QPainter& painter) {
     painter.fillRect(rect(), theme().surface);
     const auto& script = m_model.frame().script;
     const auto count = script == nullptr ? 0 : static_cast<qlonglong>(script->cluster.nodes);
-    const QString text = count > 0 ? tr("Making %1 nodes\u2026").arg(QLocale().toString(count))
-                                   : tr("No nodes yet.");
+    const QString text =
+        count > 0 ? tr("Creating %1 nodes\u2026").arg(QLocale().toString(count)) : tr("No nodes");
     painter.drawPixmap(QPoint(16, 16),
                        iconPixmap(QStringLiteral("lab"), theme().text3, 20, devicePixelRatioF()));
     painter.setFont(typeFont(TypeRole::Body));

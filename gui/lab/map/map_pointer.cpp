@@ -94,7 +94,7 @@ void MapPointer::paint(QPainter& painter) const {
     } else if (m_drag == Drag::Lasso) {
         const auto inside = static_cast<int>(nodesInLasso().size());
         paintLasso(painter, m_lasso,
-                   tr("%1 | %2 apart").arg(inside).arg(m_map.scene().count() - inside));
+                   tr("Partition: %1 | %2").arg(inside).arg(m_map.scene().count() - inside));
     }
 }
 
@@ -303,18 +303,19 @@ void MapPointer::openMessageMenu(std::uint64_t serial, const QPoint& global) {
     const auto add = [&](const QString& text, const sim::LabCommand& command) {
         QAction* action = menu->addAction(text);
         action->setEnabled(serial != 0);
-        action->setToolTip(serial != 0 ? QString()
-                                       : tr("A piece of a stream: TCP would send it again."));
+        action->setToolTip(
+            serial != 0 ? QString()
+                        : tr("Not available for TCP segments, because TCP would retransmit them."));
         connect(action, &QAction::triggered, this, [this, command] { m_model.request(command); });
     };
     const auto delay = [&](std::chrono::milliseconds by) {
         return sim::ApplyAction{sim::DelayMessage{serial, by}};
     };
-    add(tr("Drop this message"), sim::ApplyAction{sim::DropMessage{serial}});
+    add(tr("Drop message"), sim::ApplyAction{sim::DropMessage{serial}});
     add(tr("Delay by 100 ms"), delay(std::chrono::milliseconds(100)));
     add(tr("Delay by 1 s"), delay(std::chrono::seconds(1)));
     menu->addSeparator();
-    add(tr("Show what it carries"), sim::InspectPacket{serial});
+    add(tr("Inspect message"), sim::InspectPacket{serial});
     menu->popup(global);
 }
 

@@ -49,11 +49,11 @@ QString MapText::actualState(sim::HostStatus state) {
         case sim::HostStatus::Slow:
             return tr("slow");
         case sim::HostStatus::Left:
-            return tr("gone");
+            return tr("exited");
         case sim::HostStatus::Isolated:
             break;
     }
-    return tr("cut off");
+    return tr("isolated");
 }
 
 QString MapText::seconds(base::Duration duration) {
@@ -74,7 +74,7 @@ QString MapText::note(const MapScene& scene, int index) {
         parts << tr("viewpoint");
     }
     if (node.external) {
-        parts << tr("outside");
+        parts << tr("external");
     }
     if (node.truth == sim::HostStatus::Killed) {
         const auto at = killedAt(scene.model.frame(), node.id);
@@ -96,10 +96,11 @@ QString MapText::keys(const sim::LabFrame& frame, const sim::LabNode& node) {
         read << QString::number(key);
     }
     if (read.size() == 1) {
-        return tr("writes with key %1, reads only that one").arg(written);
+        return tr("primary key %1, no other keys installed").arg(written);
     }
     const QString last = read.takeLast();
-    return tr("writes with key %1, reads %2 and %3").arg(written, TextFormat::list(read), last);
+    return tr("primary key %1, keys %2 and %3 installed")
+        .arg(written, TextFormat::list(read), last);
 }
 
 QString MapText::describeNode(const MapScene& scene, int index) {
@@ -107,7 +108,7 @@ QString MapText::describeNode(const MapScene& scene, int index) {
     QStringList parts{scene.model.nodeName(node.id)};
     parts << TextFormat::stateLabel(scene.model.displayState(node));
     if (node.truth != sim::HostStatus::Running) {
-        parts << tr("truly %1").arg(actualState(node.truth));
+        parts << tr("actual state: %1").arg(actualState(node.truth));
     }
     if (node.id == scene.model.frame().viewpoint) {
         parts << tr("viewpoint");
@@ -131,7 +132,7 @@ QString MapText::describeMessage(const MapScene& scene, const sim::LabMessage& m
     lines << tr("%1: %2 \u2192 %3, %4")
                  .arg(messageKindLabel(message.kind), model.nodeName(message.from),
                       model.nodeName(message.to), TextFormat::size(message.size));
-    lines << tr("sent at %1, under way for %2 ms")
+    lines << tr("Sent at %1, latency %2 ms")
                  .arg(seconds(message.sent.time_since_epoch()),
                       QLocale().toString(base::toMilliseconds(message.arrival - message.sent), 'f',
                                          1));
@@ -158,7 +159,7 @@ QList<MapText::CountLine> MapText::countLines(const MapScene& scene) {
     QList<CountLine> lines;
     if (const sim::LabDissemination* gossip = scene.trackedGossip()) {
         lines << CountLine{
-            tr("have heard the news:"),
+            tr("Update received by:"),
             tr("%1 of %2")
                 .arg(QLocale().toString(gossip->informed), QLocale().toString(gossip->members)),
             std::nullopt};
@@ -179,8 +180,8 @@ QList<MapText::CountLine> MapText::countLines(const MapScene& scene) {
                 state};
         }
     };
-    add(tr("heard the doubt:"), scene.tally.suspectCount(), swim::State::Suspect);
-    add(tr("hold it dead:"), scene.tally.deadCount(), swim::State::Dead);
+    add(tr("Suspected by:"), scene.tally.suspectCount(), swim::State::Suspect);
+    add(tr("Marked dead by:"), scene.tally.deadCount(), swim::State::Dead);
     return lines;
 }
 

@@ -12,7 +12,7 @@ class MapText {
     Q_DECLARE_TR_FUNCTIONS(MapText)
 
 public:
-    /// Returns the name of a node's actual state, for example "cut off".
+    /// Returns the name of a node's actual state, for example "isolated".
     static QString actualState(sim::HostStatus state);
     /// Formats a virtual-time duration, for example "6.4 s".
     static QString seconds(base::Duration duration);
@@ -22,11 +22,11 @@ public:
     /// Returns the note under a node's name, such as "killed at 6.4 s" or "viewpoint". Empty for a
     /// node that is running normally.
     static QString note(const MapScene& scene, int index);
-    /// Describes a node's keyring ("writes with key 2, reads 1 and 2"). Empty if the cluster has
-    /// only its initial key or the node is not running.
+    /// Describes a node's keyring ("primary key 2, keys 1 and 2 installed"). Empty if the cluster
+    /// has only its initial key or the node is not running.
     static QString keys(const sim::LabFrame& frame, const sim::LabNode& node);
-    /// Returns a one-line description of a node, for example "n-07, suspect, truly cut off, dead in
-    /// 30.7 s".
+    /// Returns a one-line description of a node, for example "n-07, suspect, actual state:
+    /// isolated, dead in 30.7 s".
     static QString describeNode(const MapScene& scene, int index);
     /// Returns the tooltip for a message, including its content if the simulator has decoded it.
     static QString describeMessage(const MapScene& scene, const sim::LabMessage& message);

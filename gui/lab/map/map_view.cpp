@@ -48,7 +48,7 @@ QWidget* MapView::makeToolBar() {
     setScaledHeight(*bar, kToolRow);
     m_shapes = makeSegments(bar, QStringLiteral("mapShape"), kShapes);
     m_actualStateBox = new QCheckBox(bar);
-    m_actualStateBox->setObjectName(QStringLiteral("mapTruth"));
+    m_actualStateBox->setObjectName(QStringLiteral("mapActualState"));
     m_partition = makeIconButton(bar, QStringLiteral("mapPartition"), QStringLiteral("partition"));
     m_partition->setCheckable(true);
     m_legend = new MessageLegend(bar);
@@ -130,14 +130,14 @@ void MapView::onShape() {
         m_shapes[shape]->setEnabled(fits);
         m_shapes[shape]->setToolTip(
             fits ? QString()
-                 : tr("Up to %1 nodes; here are %2.")
+                 : tr("This layout supports up to %1 nodes. The lab has %2.")
                        .arg(locale.toString(limits[static_cast<std::size_t>(shape)]),
                             locale.toString(count)));
         m_shapes[shape]->setAccessibleDescription(m_shapes[shape]->toolTip());
     }
     m_shapes[static_cast<int>(m_map->shape())]->setChecked(true);
     m_map->setNote(count > MapLayout::kMaxZoneNodes
-                       ? tr("A matrix, because more than %1 nodes have no room for shapes.")
+                       ? tr("Labs with more than %1 nodes use the matrix layout.")
                              .arg(locale.toString(MapLayout::kMaxZoneNodes))
                        : QString());
     m_zoom->setVisible(count > 0);
@@ -150,20 +150,20 @@ void MapView::retranslate() {
         m_shapes[shape]->setText(titles[static_cast<std::size_t>(shape)]);
         m_shapes[shape]->setAccessibleName(titles[static_cast<std::size_t>(shape)]);
     }
-    m_actualStateBox->setText(tr("As it truly is"));
+    m_actualStateBox->setText(tr("Show actual state"));
     m_actualStateBox->setAccessibleName(m_actualStateBox->text());
-    m_actualStateBox->setToolTip(tr("Shows how nodes are instead of what is believed of them."));
+    m_actualStateBox->setToolTip(
+        tr("Show the actual state of each node instead of the state reported in member lists."));
     m_partition->setToolTip(
-        tr("Draw a partition: circle the nodes that shall be cut off from the rest (Shift and "
-           "drag)."));
-    m_partition->setAccessibleName(tr("Draw a partition"));
+        tr("Draw around nodes to partition them from the rest of the cluster (Shift+drag)."));
+    m_partition->setAccessibleName(tr("Draw partition"));
     const auto name = [](QToolButton* button, const QString& text) {
         button->setToolTip(text);
         button->setAccessibleName(text);
     };
     name(m_zoomOut, tr("Zoom out"));
     name(m_zoomIn, tr("Zoom in"));
-    name(m_fit, tr("Show all"));
+    name(m_fit, tr("Zoom to fit"));
     onShape();
 }
 

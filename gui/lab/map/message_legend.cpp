@@ -46,7 +46,7 @@ void MessageLegend::updateAccessibleText() {
     for (int entry = 0; entry < kEntryCount; ++entry) {
         labels << entryLabel(entry);
     }
-    setAccessibleName(tr("Legend of messages"));
+    setAccessibleName(tr("Message legend"));
     setAccessibleDescription(TextFormat::list(labels));
 }
 

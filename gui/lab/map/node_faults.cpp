@@ -39,7 +39,8 @@ void NodeFaults::cutFromViewpoint() {
         }
     }
     if (!cut) {
-        m_model.reportError(tr("Choose whose view it is, then another node to cut it off from."));
+        m_model.reportError(
+            tr("To cut a link, choose a node in \"View from\", then select a different node."));
     }
 }
 

@@ -54,7 +54,7 @@ DeadlineCard::DeadlineCard(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("deadlineCard"));
     setProperty("panel", QStringLiteral("card"));
     m_title = makeLabel(this, QStringLiteral("deadlineTitle"), TypeRole::Heading);
-    m_summary = makeLabel(this, QStringLiteral("deadlineSentence"));
+    m_summary = makeLabel(this, QStringLiteral("deadlineMessage"));
     m_summary->setWordWrap(true);
     m_summary->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto* grid = new QGridLayout(this);
@@ -86,8 +86,8 @@ void DeadlineCard::addRow() {
 }
 
 QString DeadlineCard::formatConfirmations(std::uint32_t confirmations) {
-    return confirmations == 0 ? tr("alone")
-                              : tr("%n agree(s)", nullptr, static_cast<int>(confirmations));
+    return confirmations == 0 ? tr("0 confirmations")
+                              : tr("%n confirmation(s)", nullptr, static_cast<int>(confirmations));
 }
 
 void DeadlineCard::show(const std::optional<sim::LabSuspicion>& suspicion, base::Instant now) {
@@ -101,9 +101,9 @@ void DeadlineCard::show(const std::optional<sim::LabSuspicion>& suspicion, base:
 
 void DeadlineCard::refresh() {
     const sim::LabSuspicion& suspicion = *m_suspicion;
-    m_title->setText(tr("Next deadline"));
+    m_title->setText(tr("Suspicion timeout"));
     m_summary->setText(
-        tr("Declared dead in %1, unless it refutes that.")
+        tr("The node will be declared dead in %1 unless it refutes the suspicion.")
             .arg(TimeText::formatDuration(std::max(base::Duration{}, suspicion.deadline - m_now))));
     setAccessibleName(m_title->text());
     const std::uint32_t maximum = std::min(std::max(suspicion.expected, suspicion.confirmations),

@@ -37,7 +37,7 @@ QLabel* makeWrappingLabel(QWidget* parent, const QString& name, TypeRole role) {
 }  // namespace
 
 DecisionList::DecisionList(LabModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
-    setObjectName(QStringLiteral("whyList"));
+    setObjectName(QStringLiteral("decisionList"));
     auto* column = makeColumn(this);
     column->addWidget(makeHeader());
     column->addWidget(makeStepList(), 1);
@@ -47,15 +47,15 @@ DecisionList::DecisionList(LabModel& model, QWidget* parent) : QWidget(parent), 
 }
 
 QWidget* DecisionList::makeHeader() {
-    QFrame* head = makePanel(this, QStringLiteral("whyHead"), "dockTitle");
+    QFrame* head = makePanel(this, QStringLiteral("decisionHead"), "dockTitle");
     setScaledHeight(*head, kDecisionHeaderHeight);
     auto* mark = new QLabel(head);
     const auto draw = [mark] { mark->setPixmap(icon(QStringLiteral("findings")).pixmap(16, 16)); };
     draw();
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, mark, draw);
-    m_title = makeLabel(head, QStringLiteral("whyTitle"), TypeRole::Heading);
-    m_timeLabel = makeLabel(head, QStringLiteral("whyWhen"), TypeRole::Small, "secondary");
-    m_copy = makeIconButton(head, QStringLiteral("whyCopy"), QStringLiteral("copy"));
+    m_title = makeLabel(head, QStringLiteral("decisionTitle"), TypeRole::Heading);
+    m_timeLabel = makeLabel(head, QStringLiteral("decisionTime"), TypeRole::Small, "secondary");
+    m_copy = makeIconButton(head, QStringLiteral("decisionCopy"), QStringLiteral("copy"));
     auto* row = new QHBoxLayout(head);
     row->setContentsMargins(12, 0, 8, 0);
     row->setSpacing(8);
@@ -69,15 +69,15 @@ QWidget* DecisionList::makeHeader() {
 }
 
 QWidget* DecisionList::makeStepList() {
-    QScrollArea* area = makeScrollArea(this, QStringLiteral("whyScroll"));
+    QScrollArea* area = makeScrollArea(this, QStringLiteral("decisionScroll"));
     enableKeyboardScrolling(*area);
     area->setMinimumHeight(scaled(60));
     m_scroll = area;
-    auto* body = makePanel(area, QStringLiteral("whyBody"), "surface");
+    auto* body = makePanel(area, QStringLiteral("decisionBody"), "surface");
     auto* column = new QVBoxLayout(body);
     column->setContentsMargins(12, 12, 12, 12);
     column->setSpacing(8);
-    m_headline = makeWrappingLabel(body, QStringLiteral("whyHeadline"), TypeRole::Title);
+    m_headline = makeWrappingLabel(body, QStringLiteral("decisionHeadline"), TypeRole::Title);
     column->addWidget(m_headline);
     column->addSpacing(2);
     for (int row = 0; row < kRows; ++row) {
@@ -92,9 +92,10 @@ QWidget* DecisionList::makeStepList() {
 
 DecisionList::Row DecisionList::makeRow(int row) {
     auto* line = new QWidget(this);
-    Row result{line, makeLabel(line, QStringLiteral("whyTime%1").arg(row), TypeRole::Small, "hint"),
+    Row result{line,
+               makeLabel(line, QStringLiteral("decisionTime%1").arg(row), TypeRole::Small, "hint"),
                new RuleGlyph(line),
-               makeWrappingLabel(line, QStringLiteral("whyStep%1").arg(row), TypeRole::Body)};
+               makeWrappingLabel(line, QStringLiteral("decisionStep%1").arg(row), TypeRole::Body)};
     result.time->setFixedWidth(std::max(
         scaled(66), result.time->fontMetrics().horizontalAdvance(QStringLiteral("0,000.000"))));
     auto* columns = new QHBoxLayout(line);
@@ -134,12 +135,12 @@ QString DecisionList::placeholderText() const {
         return {};
     }
     if (current.isEmpty()) {
-        return tr("Nothing has been decided yet.");
+        return tr("No decisions yet.");
     }
     if (viewpoint.isEmpty() || viewpoint == current) {
-        return tr("Nothing has been decided about %1 lately.").arg(current);
+        return tr("No recent decisions for %1.").arg(current);
     }
-    return tr("%1 has decided nothing about %2 lately.").arg(viewpoint, current);
+    return tr("No recent decisions by %1 about %2.").arg(viewpoint, current);
 }
 
 void DecisionList::showHeadline(const sim::LabDecision* newest) {
@@ -150,8 +151,7 @@ void DecisionList::showHeadline(const sim::LabDecision* newest) {
                                            : tr("%1, %2").arg(TimeText::formatTime(newest->at),
                                                               m_model.nodeName(newest->observer)));
     m_copy->setEnabled(newest != nullptr);
-    m_copy->setToolTip(newest != nullptr ? m_copy->accessibleName()
-                                         : tr("There is nothing to copy yet"));
+    m_copy->setToolTip(newest != nullptr ? m_copy->accessibleName() : tr("Nothing to copy"));
 }
 
 void DecisionList::refresh() {
@@ -199,10 +199,10 @@ void DecisionList::leaveEvent(QEvent* event) {
 }
 
 void DecisionList::retranslate() {
-    setAccessibleName(tr("Why"));
-    m_title->setText(tr("Why"));
-    m_scroll->setAccessibleName(tr("What was decided, and why"));
-    m_copy->setAccessibleName(tr("Copy these sentences"));
+    setAccessibleName(tr("Decision log"));
+    m_title->setText(tr("Decision log"));
+    m_scroll->setAccessibleName(tr("Decision log entries"));
+    m_copy->setAccessibleName(tr("Copy decision log"));
     refresh();
 }
 

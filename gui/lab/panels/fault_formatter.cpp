@@ -48,110 +48,113 @@ public:
     explicit FaultTextVisitor(const LabModel& model) : m_model(model) {}
 
     QString operator()(const sim::Kill& fault) const {
-        return tr("%1 is killed").arg(name(fault.host));
+        return tr("%1 killed").arg(name(fault.host));
     }
     QString operator()(const sim::Pause& fault) const {
-        return tr("%1 is paused").arg(name(fault.host));
+        return tr("%1 paused").arg(name(fault.host));
     }
     QString operator()(const sim::Resume& fault) const {
-        return tr("%1 is resumed").arg(name(fault.host));
+        return tr("%1 resumed").arg(name(fault.host));
     }
     QString operator()(const sim::Restart& fault) const {
-        return fault.newAddress ? tr("%1 is restarted at a new address").arg(name(fault.host))
-                                : tr("%1 is restarted").arg(name(fault.host));
+        return fault.newAddress ? tr("%1 restarted with a new address").arg(name(fault.host))
+                                : tr("%1 restarted").arg(name(fault.host));
     }
     QString operator()(const sim::LeaveGracefully& fault) const {
-        return tr("%1 is told to leave").arg(name(fault.host));
+        return tr("graceful leave of %1").arg(name(fault.host));
     }
     QString operator()(const sim::Block& fault) const {
         if (fault.rejectLocally) {
-            return withLocation(fault.links,
-                                fault.enabled ? tr("nothing may be sent") : tr("all may be sent"));
+            return withLocation(fault.links, fault.enabled ? tr("outbound traffic blocked")
+                                                           : tr("outbound traffic allowed"));
         }
         const bool datagrams = fault.transport == sim::Transport::Datagram;
-        return withLocation(
-            fault.links, fault.enabled ? (datagrams ? tr("UDP is blocked") : tr("TCP is blocked"))
-                                       : (datagrams ? tr("UDP passes") : tr("TCP passes")));
+        return withLocation(fault.links, fault.enabled
+                                             ? (datagrams ? tr("UDP blocked") : tr("TCP blocked"))
+                                             : (datagrams ? tr("UDP allowed") : tr("TCP allowed")));
     }
     QString operator()(const sim::Disable& fault) const {
         switch (fault.part) {
             case sim::Disable::Part::Streams:
-                return tr("%1 has no file handles left").arg(name(fault.host));
+                return tr("file descriptors exhausted on %1").arg(name(fault.host));
             case sim::Disable::Part::Gossip:
-                return tr("the gossip of %1 is stuck").arg(name(fault.host));
+                return tr("gossip stalled on %1").arg(name(fault.host));
             case sim::Disable::Part::None:
                 break;
         }
-        return tr("%1 works again").arg(name(fault.host));
+        return tr("partial failure cleared on %1").arg(name(fault.host));
     }
     QString operator()(const sim::Slow& fault) const {
         const bool slow =
             fault.delay.low() > base::Duration{} || fault.delay.high() > base::Duration{};
-        return slow ? tr("%1 is slowed").arg(name(fault.host))
-                    : tr("%1 is at full speed again").arg(name(fault.host));
+        return slow ? tr("%1 slowed down").arg(name(fault.host))
+                    : tr("%1 restored to normal speed").arg(name(fault.host));
     }
     QString operator()(const sim::Stutter& fault) const {
-        return fault.blocked > base::Duration{} ? tr("%1 stutters").arg(name(fault.host))
-                                                : tr("%1 stutters no more").arg(name(fault.host));
+        return fault.blocked > base::Duration{}
+                   ? tr("periodic stalls started on %1").arg(name(fault.host))
+                   : tr("periodic stalls stopped on %1").arg(name(fault.host));
     }
     QString operator()(const sim::Cut& fault) const {
-        return (fault.oneWay ? tr("nothing passes from %1 to %2") : tr("%1 and %2 are cut apart"))
+        return (fault.oneWay ? tr("one-way link cut from %1 to %2")
+                             : tr("link cut between %1 and %2"))
             .arg(name(fault.from), name(fault.to));
     }
     QString operator()(const sim::RestoreLink& fault) const {
-        return tr("the cut between %1 and %2 is mended").arg(name(fault.from), name(fault.to));
+        return tr("link restored between %1 and %2").arg(name(fault.from), name(fault.to));
     }
     QString operator()(const sim::Partition& fault) const {
-        return fault.groups.empty() ? tr("the partition ends") : tr("a partition");
+        return fault.groups.empty() ? tr("partition removed") : tr("partition created");
     }
-    QString operator()(const sim::Heal&) const { return tr("everything is healed"); }
+    QString operator()(const sim::Heal&) const { return tr("network and nodes healed"); }
     QString operator()(const sim::SetLoss& fault) const {
-        return withLocation(fault.links, fault.probability > 0
-                                             ? tr("%1 % loss").arg(formatPercent(fault.probability))
-                                             : tr("no loss"));
+        return withLocation(fault.links,
+                            fault.probability > 0
+                                ? tr("%1% packet loss").arg(formatPercent(fault.probability))
+                                : tr("no packet loss"));
     }
     QString operator()(const sim::SetLatency& fault) const {
-        return withLocation(fault.links, tr("another latency"));
+        return withLocation(fault.links, tr("latency changed"));
     }
     QString operator()(const sim::SetDuplicate& fault) const {
         return withLocation(fault.links,
                             fault.probability > 0
-                                ? tr("%1 % duplicates").arg(formatPercent(fault.probability))
-                                : tr("no duplicates"));
+                                ? tr("%1% duplication").arg(formatPercent(fault.probability))
+                                : tr("no duplication"));
     }
     QString operator()(const sim::SetReorder& fault) const {
         return withLocation(fault.links,
                             fault.probability > 0
-                                ? tr("%1 % reordered").arg(formatPercent(fault.probability))
-                                : tr("nothing reordered"));
+                                ? tr("%1% reordering").arg(formatPercent(fault.probability))
+                                : tr("no reordering"));
     }
     QString operator()(const sim::AddHost& fault) const {
         const QString name = TextFormat::text(fault.name);
-        return name.isEmpty() ? tr("a node is added") : tr("%1 is added").arg(name);
+        return name.isEmpty() ? tr("node added") : tr("%1 added").arg(name);
     }
     QString operator()(const sim::JoinHosts& fault) const {
-        return tr("%1 joins others").arg(name(fault.host));
+        return tr("join started by %1").arg(name(fault.host));
     }
     QString operator()(const sim::BroadcastText& fault) const {
-        return tr("%1 tells all: %2")
+        return tr("broadcast from %1: %2")
             .arg(name(fault.host), TextFormat::preview(fault.bytes, kMaxPreviewLength));
     }
     QString operator()(const sim::SendText& fault) const {
-        return tr("%1 sends %2 a message").arg(name(fault.host), name(fault.to));
+        return tr("message sent from %1 to %2").arg(name(fault.host), name(fault.to));
     }
     QString operator()(const sim::SetMeta& fault) const {
-        return tr("%1 changes its metadata").arg(name(fault.host));
+        return tr("metadata changed on %1").arg(name(fault.host));
     }
     QString operator()(const sim::RotateKey& fault) const {
         switch (fault.step) {
             case sim::RotateKey::Step::Add:
-                return tr("%1 learns a key").arg(name(fault.host));
+                return tr("key installed on %1").arg(name(fault.host));
             case sim::RotateKey::Step::Use:
-                return tr("%1 writes with another key").arg(name(fault.host));
+                return tr("primary key changed on %1").arg(name(fault.host));
             case sim::RotateKey::Step::Remove:
                 break;
         }
-        return tr("%1 forgets a key").arg(name(fault.host));
+        return tr("key removed from %1").arg(name(fault.host));
     }
 
 private:
@@ -164,11 +167,11 @@ private:
     }
     QString withLocation(const sim::LinkSelector& where, const QString& text) const {
         if (where.from == sim::kNoHost) {
-            return tr("everywhere: %1").arg(text);
+            return tr("all links: %1").arg(text);
         }
         return where.to == sim::kNoHost
-                   ? tr("at %1: %2").arg(name(where.from), text)
-                   : tr("between %1 and %2: %3").arg(name(where.from), name(where.to), text);
+                   ? tr("links of %1: %2").arg(name(where.from), text)
+                   : tr("link between %1 and %2: %3").arg(name(where.from), name(where.to), text);
     }
 
     const LabModel& m_model;
@@ -182,11 +185,11 @@ QString FaultFormatter::formatFault(const LabModel& model, const sim::Fault& fau
 
 QString FaultFormatter::formatAction(const LabModel& model, const sim::LabAction& action) {
     if (const auto* delay = std::get_if<sim::DelayMessage>(&action)) {
-        return tr("a message is held back for %1 ms")
+        return tr("message delayed by %1 ms")
             .arg(QLocale().toString(base::toMilliseconds(delay->delay), 'f', 0));
     }
     const auto* done = std::get_if<sim::Fault>(&action);
-    return done != nullptr ? formatFault(model, *done) : tr("a message is dropped");
+    return done != nullptr ? formatFault(model, *done) : tr("message dropped");
 }
 
 QString FaultFormatter::formatActionsAt(const LabModel& model, base::Instant at) {
@@ -228,18 +231,19 @@ QString FaultFormatter::formatLatency(const sim::Latency& latency) {
 QString FaultFormatter::formatLinkChanges(const sim::Link& link, const sim::Link& before) {
     QStringList parts;
     if (link.loss != before.loss) {
-        parts << (link.loss > 0 ? tr("%1 % loss").arg(formatPercent(link.loss)) : tr("no loss"));
+        parts << (link.loss > 0 ? tr("%1% packet loss").arg(formatPercent(link.loss))
+                                : tr("no packet loss"));
     }
     if (!(link.latency == before.latency)) {
         parts << formatLatency(link.latency);
     }
     if (link.duplicate != before.duplicate) {
-        parts << (link.duplicate > 0 ? tr("%1 % duplicates").arg(formatPercent(link.duplicate))
-                                     : tr("no duplicates"));
+        parts << (link.duplicate > 0 ? tr("%1% duplication").arg(formatPercent(link.duplicate))
+                                     : tr("no duplication"));
     }
     if (link.reorder != before.reorder) {
-        parts << (link.reorder > 0 ? tr("%1 % reordered").arg(formatPercent(link.reorder))
-                                   : tr("nothing reordered"));
+        parts << (link.reorder > 0 ? tr("%1% reordering").arg(formatPercent(link.reorder))
+                                   : tr("no reordering"));
     }
     return TextFormat::list(parts);
 }
@@ -253,7 +257,7 @@ QStringList FaultFormatter::activeFaults(const LabModel& model) {
     if (links.defaultLink) {
         const QString parts = formatLinkChanges(*links.defaultLink, initialLink(model));
         if (!parts.isEmpty()) {
-            lines << tr("everywhere: %1").arg(parts);
+            lines << tr("all links: %1").arg(parts);
         }
     }
     if (links.cutCount > 0) {
@@ -261,7 +265,7 @@ QStringList FaultFormatter::activeFaults(const LabModel& model) {
     }
     const auto modified = static_cast<int>(links.hostLinks.size() + links.pairLinks.size());
     if (modified > 0) {
-        lines << tr("%n link(s) or node(s) with other links", nullptr, modified);
+        lines << tr("%n link override(s)", nullptr, modified);
     }
     return lines;
 }
@@ -281,12 +285,12 @@ QString FaultFormatter::activeFaultsFor(const LabModel& model, sim::HostId host)
         } else if (!cut.oneWay) {
             cutPeers << other;
         } else {
-            parts << (cut.from == host ? tr("%1 hears nothing of it").arg(other)
-                                       : tr("it hears nothing of %1").arg(other));
+            parts << (cut.from == host ? tr("traffic to %1 blocked").arg(other)
+                                       : tr("traffic from %1 blocked").arg(other));
         }
     }
     if (!cutPeers.isEmpty()) {
-        parts.prepend(tr("cut from %1").arg(TextFormat::list(cutPeers)));
+        parts.prepend(tr("cut off from %1").arg(TextFormat::list(cutPeers)));
     }
     if (more > 0) {
         parts << tr("and %n more", nullptr, more);

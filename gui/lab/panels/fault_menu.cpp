@@ -43,8 +43,8 @@ void FaultMenu::populate() {
     addLinkMenus();
     addFirewallMenu();
     m_menu.addSeparator();
-    addFaultAction(m_menu, QStringLiteral("faultHeal"), tr("Heal everything"), {sim::Heal{}}, {});
-    addFaultAction(m_menu, QStringLiteral("faultAdd"), tr("Add a node"), {sim::AddHost{}}, {})
+    addFaultAction(m_menu, QStringLiteral("faultHeal"), tr("Heal all"), {sim::Heal{}}, {});
+    addFaultAction(m_menu, QStringLiteral("faultAdd"), tr("Add node"), {sim::AddHost{}}, {})
         ->setIcon(icon(QStringLiteral("plus")));
 }
 
@@ -63,8 +63,7 @@ QAction* FaultMenu::addFaultAction(QMenu& menu, const QString& name, const QStri
     QAction* action = menu.addAction(escapeMnemonics(text));
     action->setObjectName(name);
     if (m_model.frame().live && std::erase_if(faults, sim::needsSimulation) > 0) {
-        disabledReason =
-            tr("Only a simulation can do this: here are real programs on real sockets.");
+        disabledReason = tr("Available only in a simulation, not in a live lab.");
     }
     setDisabledReason(*action, m_model.hasEnded() ? tr("The lab has ended.")
                                : faults.empty()   ? disabledReason
@@ -129,8 +128,8 @@ void FaultMenu::addProcessFaults() {
         Entry{ProcessFault::Pause, "faultPause", tr("Pause"), "pause"},
         Entry{ProcessFault::Resume, "faultResume", tr("Resume"), "run"},
         Entry{ProcessFault::Restart, "faultRestart", tr("Restart"), "restart"},
-        Entry{ProcessFault::RestartAtNewAddress, "faultMove", tr("Restart at a new address"), ""},
-        Entry{ProcessFault::Leave, "faultLeave", tr("Leave"), "disconnect"},
+        Entry{ProcessFault::RestartAtNewAddress, "faultMove", tr("Restart with new address"), ""},
+        Entry{ProcessFault::Leave, "faultLeave", tr("Leave gracefully"), "disconnect"},
     };
     for (const Entry& entry : entries) {
         QAction* action =
@@ -142,38 +141,39 @@ void FaultMenu::addProcessFaults() {
 }
 
 void FaultMenu::addSlowMenu() {
-    QMenu& menu = submenu("faultSlow", tr("Slow"));
-    const std::array steps{std::pair(500, tr("500 ms late")), std::pair(1000, tr("1 s late")),
-                           std::pair(3000, tr("3 s late"))};
+    QMenu& menu = submenu("faultSlow", tr("Slow down"));
+    const std::array steps{std::pair(500, tr("Delay by 500 ms")),
+                           std::pair(1000, tr("Delay by 1 s")),
+                           std::pair(3000, tr("Delay by 3 s"))};
     for (const auto& [delayMs, text] : steps) {
         addProcessFault(menu, ProcessFault::Slow, QStringLiteral("faultSlow%1").arg(delayMs), text,
                         milliseconds(delayMs));
     }
     menu.addSeparator();
     addProcessFault(menu, ProcessFault::Slow, QStringLiteral("faultSlow0"),
-                    tr("At full speed again"));
+                    tr("Restore normal speed"));
 }
 
 /// Adds faults that break part of a process while the rest keeps running.
 void FaultMenu::addPartialFailureMenu() {
     using Part = sim::Disable::Part;
-    QMenu& menu = submenu("faultParts", tr("Fail in part"));
+    QMenu& menu = submenu("faultParts", tr("Partial failure"));
     const auto offerEach = [&](const char* name, const QString& text,
                                const std::function<Faults(sim::HostId)>& make) {
         addForEachNode(menu, ProcessFault::Pause, QLatin1String(name), text, make);
     };
-    offerEach("faultStutter", tr("Hangs for 4 s, again and again"), [](sim::HostId host) -> Faults {
+    offerEach("faultStutter", tr("Stall repeatedly for 4 s"), [](sim::HostId host) -> Faults {
         return {sim::Stutter{host, std::chrono::seconds(4), milliseconds(200)}};
     });
-    offerEach("faultStreams", tr("Out of file handles: no TCP"), [](sim::HostId host) -> Faults {
+    offerEach("faultTcp", tr("Exhaust file descriptors (no TCP)"), [](sim::HostId host) -> Faults {
         return {sim::Disable{host, Part::Streams}};
     });
-    offerEach("faultGossip", tr("A callback never returns: only TCP pings work"),
+    offerEach("faultGossip", tr("Block a callback (only TCP pings work)"),
               [](sim::HostId host) -> Faults {
                   return {sim::Disable{host, Part::Gossip}};
               });
     menu.addSeparator();
-    offerEach("faultWhole", tr("All works again"), [](sim::HostId host) -> Faults {
+    offerEach("faultWhole", tr("Clear partial failures"), [](sim::HostId host) -> Faults {
         return {sim::Disable{host, Part::None}, sim::Stutter{host, {}, {}}};
     });
 }
@@ -186,9 +186,9 @@ void FaultMenu::addJoin() {
              : tr("Select two nodes first.");
     addFaultAction(
         m_menu, QStringLiteral("faultJoin"),
-        pair ? tr("Let %1 join %2")
+        pair ? tr("Join %1 to %2")
                    .arg(m_model.nodeName(selection[0]), m_model.nodeName(selection[1]))
-             : tr("Let one join the other"),
+             : tr("Join one node to another"),
         disabledReason.isEmpty() ? Faults{sim::JoinHosts{selection[0], {selection[1]}}} : Faults{},
         disabledReason);
 }
@@ -196,7 +196,7 @@ void FaultMenu::addJoin() {
 void FaultMenu::addFirewallMenu() {
     using sim::Transport;
     QMenu& menu = submenu(
-        "faultBlock", m_model.selection().isEmpty() ? tr("Firewall everywhere") : tr("Firewall"));
+        "faultBlock", m_model.selection().isEmpty() ? tr("Firewall (all links)") : tr("Firewall"));
     const auto block = [this](Transport transport, bool on) {
         return makeLinkFaults([transport, on](sim::LinkSelector where) -> sim::Fault {
             return sim::Block{where, transport, on, /*own=*/false};
@@ -209,8 +209,8 @@ void FaultMenu::addFirewallMenu() {
     Faults open = block(Transport::Datagram, false);
     const Faults streams = block(Transport::Stream, false);
     open.insert(open.end(), streams.begin(), streams.end());
-    addFaultAction(menu, QStringLiteral("faultUnblock"), tr("Let everything through"),
-                   std::move(open), {});
+    addFaultAction(menu, QStringLiteral("faultUnblock"), tr("Allow all traffic"), std::move(open),
+                   {});
 }
 
 FaultMenu::Faults FaultMenu::makeViewpointFaults(
@@ -233,25 +233,24 @@ QString FaultMenu::viewpointError() const {
     if (m_model.selection().isEmpty()) {
         return selectionError();
     }
-    return m_model.frame().viewpoint == sim::kNoHost ? tr("Choose a node at \"Seen by\" first.")
-                                                     : tr("It is the viewpoint itself.");
+    return m_model.frame().viewpoint == sim::kNoHost
+               ? tr("Choose a node in \"View from\" first.")
+               : tr("Select a node other than the viewpoint.");
 }
 
 void FaultMenu::addCutMenu() {
-    QMenu& menu = submenu("faultCut", tr("Cut"), QStringLiteral("cut-link"));
+    QMenu& menu = submenu("faultCut", tr("Cut link"), QStringLiteral("cut-link"));
     const auto cut = [](bool in, bool oneWay) {
         return [in, oneWay](sim::HostId viewpoint, sim::HostId host) -> sim::Fault {
             return in ? sim::Cut{viewpoint, host, oneWay} : sim::Cut{host, viewpoint, oneWay};
         };
     };
     const QString disabledReason = viewpointError();
-    addFaultAction(menu, QStringLiteral("faultCutBoth"), tr("From the viewpoint"),
+    addFaultAction(menu, QStringLiteral("faultCutBoth"), tr("To and from the viewpoint"),
                    makeViewpointFaults(cut(true, false)), disabledReason);
-    addFaultAction(menu, QStringLiteral("faultCutIn"),
-                   tr("One way in: it hears nothing of the viewpoint"),
+    addFaultAction(menu, QStringLiteral("faultCutIn"), tr("Inbound only (from the viewpoint)"),
                    makeViewpointFaults(cut(true, true)), disabledReason);
-    addFaultAction(menu, QStringLiteral("faultCutOut"),
-                   tr("One way out: the viewpoint hears nothing of it"),
+    addFaultAction(menu, QStringLiteral("faultCutOut"), tr("Outbound only (to the viewpoint)"),
                    makeViewpointFaults(cut(false, true)), disabledReason);
     menu.addSeparator();
     const QList<sim::HostId>& selection = m_model.selection();
@@ -265,25 +264,25 @@ void FaultMenu::addCutMenu() {
     for (const sim::HostId host : selection) {
         alone.groups.push_back({host});
     }
-    addFaultAction(menu, QStringLiteral("faultCutAll"), tr("From all others"),
+    addFaultAction(menu, QStringLiteral("faultCutAll"), tr("To and from all other nodes"),
                    selection.isEmpty() ? Faults{} : Faults{std::move(alone)}, selectionError());
 }
 
 void FaultMenu::addRestoreMenu() {
-    QMenu& menu = submenu("faultMend", tr("Mend"));
-    addFaultAction(menu, QStringLiteral("faultMendViewpoint"), tr("To the viewpoint"),
+    QMenu& menu = submenu("faultRestore", tr("Restore link"));
+    addFaultAction(menu, QStringLiteral("faultRestoreViewpoint"), tr("To and from the viewpoint"),
                    makeViewpointFaults([](sim::HostId viewpoint, sim::HostId host) -> sim::Fault {
                        return sim::RestoreLink{viewpoint, host};
                    }),
                    viewpointError());
     const QList<sim::HostId>& selection = m_model.selection();
     if (selection.size() == 2) {
-        addFaultAction(menu, QStringLiteral("faultMendPair"),
+        addFaultAction(menu, QStringLiteral("faultRestorePair"),
                        tr("Between %1 and %2")
                            .arg(m_model.nodeName(selection[0]), m_model.nodeName(selection[1])),
                        {sim::RestoreLink{selection[0], selection[1]}}, {});
     }
-    addFaultAction(menu, QStringLiteral("faultMendPartition"), tr("End the partition"),
+    addFaultAction(menu, QStringLiteral("faultRestorePartition"), tr("Remove partition"),
                    {sim::Partition{}}, {});
 }
 
@@ -295,9 +294,9 @@ void FaultMenu::addPartition() {
     if (splits) {
         faults.push_back(sim::Partition{{{selection.begin(), selection.end()}}});
     }
-    addFaultAction(m_menu, QStringLiteral("faultPartition"),
-                   tr("Partition the selected from the rest"), std::move(faults),
-                   selection.isEmpty() ? selectionError() : tr("There is no rest."))
+    addFaultAction(
+        m_menu, QStringLiteral("faultPartition"), tr("Partition selected nodes"), std::move(faults),
+        selection.isEmpty() ? selectionError() : tr("Leave at least one node unselected."))
         ->setIcon(icon(QStringLiteral("partition")));
 }
 
@@ -333,7 +332,7 @@ void FaultMenu::addPercentActions(
     const std::function<sim::Fault(sim::LinkSelector, double)>& make) {
     const std::optional<sim::Link> link = currentLink();
     for (const int percent : percents) {
-        const QString text = percent == 0 ? tr("None") : tr("%1 %").arg(percent);
+        const QString text = percent == 0 ? tr("None") : tr("%1%").arg(percent);
         QAction* action = addFaultAction(
             menu, name + QString::number(percent), text,
             makeLinkFaults([&](sim::LinkSelector where) { return make(where, percent / 100.0); }),
@@ -344,13 +343,13 @@ void FaultMenu::addPercentActions(
 
 void FaultMenu::addLinkMenus() {
     const bool all = m_model.selection().isEmpty();
-    addPercentActions(submenu("faultLoss", all ? tr("Loss everywhere") : tr("Loss")),
+    addPercentActions(submenu("faultLoss", all ? tr("Packet loss (all links)") : tr("Packet loss")),
                       QStringLiteral("faultLoss"), {0, 5, 10, 20, 50}, &sim::Link::loss,
                       [](sim::LinkSelector where, double fraction) -> sim::Fault {
                           return sim::SetLoss{where, fraction};
                       });
     const std::optional<sim::Link> link = currentLink();
-    QMenu& latency = submenu("faultLatency", all ? tr("Latency everywhere") : tr("Latency"));
+    QMenu& latency = submenu("faultLatency", all ? tr("Latency (all links)") : tr("Latency"));
     for (const int delayMs : {0, 50, 200, 1000}) {
         const QString text = delayMs == 0 ? tr("None") : tr("%1 ms").arg(delayMs);
         const auto constant = sim::Latency::constant(milliseconds(delayMs));
@@ -363,16 +362,17 @@ void FaultMenu::addLinkMenus() {
         setChecked(*action, link && link->latency == constant);
     }
     addPercentActions(
-        submenu("faultDuplicate", all ? tr("Duplicates everywhere") : tr("Duplicates")),
+        submenu("faultDuplicate", all ? tr("Duplication (all links)") : tr("Duplication")),
         QStringLiteral("faultDuplicate"), {0, 10, 50}, &sim::Link::duplicate,
         [](sim::LinkSelector where, double fraction) -> sim::Fault {
             return sim::SetDuplicate{where, fraction};
         });
-    addPercentActions(submenu("faultReorder", all ? tr("Reordering everywhere") : tr("Reordering")),
-                      QStringLiteral("faultReorder"), {0, 10, 50}, &sim::Link::reorder,
-                      [](sim::LinkSelector where, double fraction) -> sim::Fault {
-                          return sim::SetReorder{where, fraction, milliseconds(20)};
-                      });
+    addPercentActions(
+        submenu("faultReorder", all ? tr("Reordering (all links)") : tr("Reordering")),
+        QStringLiteral("faultReorder"), {0, 10, 50}, &sim::Link::reorder,
+        [](sim::LinkSelector where, double fraction) -> sim::Fault {
+            return sim::SetReorder{where, fraction, milliseconds(20)};
+        });
 }
 
 void fillFaultMenu(QMenu& menu, LabModel& model) {

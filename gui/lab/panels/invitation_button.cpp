@@ -48,7 +48,7 @@ void InvitationButton::onFrame() {
 void InvitationButton::retranslate() {
     const int externalCount = m_model.externalNodeCount();
     const QString fullText =
-        externalCount == 0 ? tr("Invite") : tr("%n guest(s)", nullptr, externalCount);
+        externalCount == 0 ? tr("Invite") : tr("%n external node(s)", nullptr, externalCount);
     // In a narrow window, drop the label to leave space for the view tabs.
     const bool isWide = window()->width() >= scaled(kMinWidthForLabel);
     const QString visibleText = isWide               ? fullText
@@ -57,7 +57,7 @@ void InvitationButton::retranslate() {
     if (text() != visibleText || accessibleName() != fullText) {
         setText(visibleText);
         setAccessibleName(fullText);
-        setToolTip(tr("How other programs join this lab"));
+        setToolTip(tr("Show join instructions for external nodes"));
     }
 }
 

@@ -32,13 +32,13 @@ void setLabelText(QLabel& label, const QString& text) {
 InvitationWindow::InvitationWindow(LabModel& model, QWidget* parent)
     : QDialog(parent), m_model(model) {
     setObjectName(QStringLiteral("invitationWindow"));
-    m_heading = makeLabel(this, QStringLiteral("invitationWord"), TypeRole::Title, "secondary");
+    m_heading = makeLabel(this, QStringLiteral("invitationCaption"), TypeRole::Title, "secondary");
     m_address = makeLabel(this, QStringLiteral("invitationAddress"), TypeRole::Poster);
     m_address->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_label = makeLabel(this, QStringLiteral("invitationLabel"), TypeRole::Page);
-    m_externalCount = makeLabel(this, QStringLiteral("invitationGuests"), TypeRole::Page);
+    m_externalCount = makeLabel(this, QStringLiteral("invitationExternalNodes"), TypeRole::Page);
     m_reachability = makeLabel(this, QStringLiteral("invitationReach"), TypeRole::Body);
-    m_accessNote = makeLabel(this, QStringLiteral("invitationWho"), TypeRole::Body, "secondary");
+    m_accessNote = makeLabel(this, QStringLiteral("invitationNodes"), TypeRole::Body, "secondary");
     m_openToNetwork = makeButton(this, QStringLiteral("invitationOpen"));
     m_programsNote =
         makeLabel(this, QStringLiteral("invitationOffer"), TypeRole::Body, "secondary");
@@ -86,8 +86,8 @@ void InvitationWindow::onFrame() {
     }
     const int externalCount = m_model.externalNodeCount();
     setLabelText(*m_externalCount, externalCount == 0
-                                       ? tr("Nobody is here yet")
-                                       : tr("%n guest(s) here", nullptr, externalCount));
+                                       ? tr("No external nodes yet")
+                                       : tr("%n external node(s) joined", nullptr, externalCount));
     const bool isSeparated = frame.externalNodes != nullptr && frame.externalNodes->separated;
     if (m_reachability->property("tone") != QVariant(isSeparated ? "error" : "secondary")) {
         setStyleProperty(*m_reachability, "tone", isSeparated ? "error" : "secondary");
@@ -119,8 +119,9 @@ void InvitationWindow::updateProgramButtons() {
 void InvitationWindow::copyProgram(const sim::ExampleProgram& program) {
     QGuiApplication::clipboard()->setText(QString::fromStdString(program.text));
     setLabelText(*m_copied, program.file.empty()
-                                ? tr("Copied: a command to run.")
-                                : tr("Copied. Save it as %1; its first lines say how to run it.")
+                                ? tr("Command copied to the clipboard.")
+                                : tr("Program copied to the clipboard. Save it as %1 and follow "
+                                     "the instructions at the top of the file.")
                                       .arg(QString::fromStdString(program.file)));
     m_copied->show();
 }
@@ -128,8 +129,8 @@ void InvitationWindow::copyProgram(const sim::ExampleProgram& program) {
 void InvitationWindow::retranslate() {
     setWindowTitle(tr("Join the lab"));
     setAccessibleName(windowTitle());
-    setLabelText(*m_heading, tr("Join at"));
-    m_openToNetwork->setText(tr("Let this network join…"));
+    setLabelText(*m_heading, tr("Join address"));
+    m_openToNetwork->setText(tr("Allow network access…"));
     m_openToNetwork->setAccessibleName(m_openToNetwork->text());
     if (m_invitation == nullptr) {
         return;
@@ -140,13 +141,13 @@ void InvitationWindow::retranslate() {
                                : tr("Label: %1").arg(QString::fromStdString(m_invitation->label)));
     setLabelText(*m_accessNote,
                  m_invitation->openToNetwork
-                     ? tr("Whoever is in this network can join, send messages, and is seen by all "
-                          "others. There is no password.")
-                     : tr("Programs on this computer can join."));
+                     ? tr("Anyone on this network can join without a password and send messages. "
+                          "Nodes that join are visible to all other nodes.")
+                     : tr("Only programs on this host can join."));
     m_openToNetwork->setVisible(!m_invitation->openToNetwork);
     setLabelText(*m_programsNote, m_invitation->programs.empty()
-                                      ? tr("Whoever joins needs the key of this lab.")
-                                      : tr("A short program that joins, to copy:"));
+                                      ? tr("External nodes need this lab's encryption key to join.")
+                                      : tr("Copy an example program that joins this lab:"));
 }
 
 }  // namespace swimscope::gui

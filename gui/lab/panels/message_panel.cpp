@@ -70,7 +70,7 @@ QWidget* MessagePanel::makeHeader() {
 
 QWidget* MessagePanel::makeContent() {
     auto* body = new QWidget(this);
-    m_route = makeLabel(body, QStringLiteral("messageWay"), TypeRole::Heading);
+    m_route = makeLabel(body, QStringLiteral("messageRoute"), TypeRole::Heading);
     m_status = makeLabel(body, QStringLiteral("messageFlight"), TypeRole::Small, "secondary");
     m_status->setWordWrap(true);
     QScrollArea* area = makeScrollArea(body, QStringLiteral("messageScroll"));
@@ -156,17 +156,17 @@ void MessagePanel::showDeliveryStatus() {
     const sim::LabMessage* message =
         m_inspection->notInFlight ? nullptr : findInFlight(frame, m_inspection->message);
     const bool inFlight = message != nullptr;
-    const QString notInFlightText = tr("It is not in the air any more.");
+    const QString notInFlightText = tr("The message is no longer in flight.");
     if (!inFlight) {
         m_status->setText(notInFlightText);
     } else {
         m_status->setText(
-            tr("Sent at %1, arrives in %2 ms, %3")
+            tr("Sent at %1, arrives in %2 ms (%3)")
                 .arg(TimeText::formatTime(message->sent),
                      QLocale().toString(base::toMilliseconds(message->arrival - frame.now), 'f', 1),
                      TextFormat::size(message->size)));
     }
-    const QString live = tr("Single messages can be touched in a simulation only.");
+    const QString live = tr("Individual messages can be dropped or delayed only in a simulation.");
     for (QPushButton* button : {m_drop, m_delay, m_delayLong}) {
         button->setEnabled(inFlight && !frame.live && !m_model.hasEnded());
         button->setToolTip(frame.live ? live : (inFlight ? QString() : notInFlightText));
@@ -176,8 +176,8 @@ void MessagePanel::showDeliveryStatus() {
 void MessagePanel::retranslate() {
     setAccessibleName(tr("Message"));
     m_close->setToolTip(tr("Close"));
-    m_close->setAccessibleName(tr("Close the message"));
-    m_scroll->setAccessibleName(tr("What the message holds"));
+    m_close->setAccessibleName(tr("Close message details"));
+    m_scroll->setAccessibleName(tr("Message contents"));
     m_drop->setText(tr("Drop"));
     m_delay->setText(tr("Delay 100 ms"));
     m_delayLong->setText(tr("Delay 1 s"));

@@ -81,7 +81,8 @@ QWidget* NodePanel::makeHeader() {
     m_name = makeLabel(head, QStringLiteral("nodeName"), TypeRole::Title);
     m_name->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_state = makeLabel(head, QStringLiteral("nodeState"));
-    m_actualState = makeLabel(head, QStringLiteral("nodeTruth"), TypeRole::Small, "secondary");
+    m_actualState =
+        makeLabel(head, QStringLiteral("nodeActualState"), TypeRole::Small, "secondary");
     auto* names = new QHBoxLayout;
     names->setSpacing(8);
     names->addWidget(m_glyph);
@@ -144,7 +145,7 @@ void NodePanel::showName() {
     } else if (count == 1) {
         m_name->setText(m_model.nodeName(m_model.current()));
     } else if (m_model.hasNodes()) {
-        m_name->setText(viewpoint.isEmpty() ? tr("Everybody") : viewpoint);
+        m_name->setText(viewpoint.isEmpty() ? tr("All nodes") : viewpoint);
     } else {
         m_name->setText({});
     }
@@ -168,7 +169,7 @@ void NodePanel::showState(const sim::LabNode* node) {
         m_state->setText(TextFormat::stateLabel(state));
         setStyleProperty(*m_state, "tone", QLatin1String(toneForState(state)));
     }
-    m_actualState->setText(tr("truly: %1").arg(MapText::actualState(node->truth)));
+    m_actualState->setText(tr("actual: %1").arg(MapText::actualState(node->truth)));
 }
 
 NodePanel::ButtonSpec NodePanel::makeFaultAction(int kind, const QString& text,
@@ -196,8 +197,8 @@ NodePanel::ButtonSpec NodePanel::primaryAction(const sim::LabNode& node) {
         return makeFaultAction(ProcessFault::Resume, tr("Resume"), QStringLiteral("run"));
     }
     if (node.truth == sim::HostStatus::Isolated || node.truth == sim::HostStatus::Slow) {
-        return {tr("Heal"), tr("Ends every cut, partition, slowness and pause"),
-                QStringLiteral("links"), [this] { m_model.requestFault(sim::Heal{}); }};
+        return {tr("Heal"), tr("Clear all link cuts, partitions, slowdowns and pauses"),
+                QStringLiteral("connectivity"), [this] { m_model.requestFault(sim::Heal{}); }};
     }
     return makeFaultAction(ProcessFault::Pause, tr("Pause"), QStringLiteral("pause"));
 }
@@ -255,17 +256,19 @@ void NodePanel::showHealth(const sim::LabNode* node) {
     const QString name = m_model.nodeName(node->id);
     const QString health = QString::number(node->health);
     // Incarnation 0 is never used, so it means that the viewpoint node does not list this node.
-    QString text = node->incarnation == 0
-                       ? tr("%1 runs with the health score %2, and the viewpoint does not list it.")
-                             .arg(name, health)
-                       : tr("%1 runs at incarnation %2 with the health score %3.")
-                             .arg(name, QString::number(node->incarnation), health);
+    QString text =
+        node->incarnation == 0
+            ? tr("%1 is running with health score %2, but is not in the viewpoint's member list.")
+                  .arg(name, health)
+            : tr("%1 has incarnation %2 and health score %3.")
+                  .arg(name, QString::number(node->incarnation), health);
     const QString probed = m_model.nodeName(node->probeTarget);
     if (!probed.isEmpty()) {
-        text += tr(" It probes %1.").arg(probed);
+        text += tr(" Probe target: %1.").arg(probed);
     }
     if (const QString keys = MapText::keys(m_model.frame(), *node); !keys.isEmpty()) {
-        text += QLatin1Char('\n') + tr("It %1.", "writes with key 2, reads 1 and 2").arg(keys);
+        text += QLatin1Char('\n') +
+                tr("Keyring: %1", "primary key 2, keys 1 and 2 installed").arg(keys);
     }
     m_health->setText(text);
 }
@@ -273,9 +276,9 @@ void NodePanel::showHealth(const sim::LabNode* node) {
 void NodePanel::retranslate() {
     setAccessibleName(tr("Selected node"));
     m_cut->setText(tr("Cut…"));
-    m_cut->setAccessibleName(tr("Cut"));
-    m_more->setToolTip(tr("Everything that can be done to it"));
-    m_more->setAccessibleName(tr("Everything that can be done to it"));
+    m_cut->setAccessibleName(tr("Cut link"));
+    m_more->setToolTip(tr("More actions"));
+    m_more->setAccessibleName(tr("More actions"));
     m_buttonSignature.clear();
     refresh();
 }

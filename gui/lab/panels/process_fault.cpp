@@ -23,12 +23,14 @@ QString ProcessFault::unavailableReason(Kind kind, const LabModel& model, sim::H
     }
     const QString name = model.nodeName(host);
     if (node->external) {
-        return tr("%1 is somebody else's program: it can be cut off, but not stopped.").arg(name);
+        return tr("%1 is an external node. You can cut its links, but you cannot control its "
+                  "process.")
+            .arg(name);
     }
     const bool paused = node->truth == sim::HostStatus::Paused;
     const bool restarts = kind == Restart || kind == RestartAtNewAddress;
     if (!restarts && !isUp(node->truth)) {
-        return tr("%1 does not run.").arg(name);
+        return tr("%1 is not running.").arg(name);
     }
     if (kind == Resume && !paused) {
         return tr("%1 is not paused.").arg(name);

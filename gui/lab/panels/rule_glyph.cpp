@@ -110,7 +110,7 @@ QString RuleGlyph::ruleName(sim::Rule rule) {
         case sim::Rule::IndirectProbe:
             return tr("Indirect probe");
         case sim::Rule::StreamProbe:
-            return tr("Probe by TCP");
+            return tr("TCP probe");
         case sim::Rule::Suspicion:
             return tr("Suspicion");
         case sim::Rule::Confirmation:
@@ -118,7 +118,7 @@ QString RuleGlyph::ruleName(sim::Rule rule) {
         case sim::Rule::Refutation:
             return tr("Refutation");
         case sim::Rule::Death:
-            return tr("Death");
+            return tr("Declared dead");
         case sim::Rule::Leave:
             return tr("Leave");
         case sim::Rule::Update:
@@ -132,7 +132,7 @@ QString RuleGlyph::ruleName(sim::Rule rule) {
         case sim::Rule::Reap:
             break;
     }
-    return tr("Forgetting");
+    return tr("Reap");
 }
 
 void RuleGlyph::paintEvent(QPaintEvent*) {

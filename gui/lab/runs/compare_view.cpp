@@ -67,8 +67,8 @@ QWidget* CompareView::makeEmptyState() {
     column->setContentsMargins(24, 24, 24, 24);
     column->setSpacing(10);
     column->addWidget(title);
-    onLanguageChange(
-        *title, [title] { title->setText(tr("What would have happened with other options?")); });
+    onLanguageChange(*title,
+                     [title] { title->setText(tr("Compare this run with different options")); });
     column->addWidget(m_emptyText);
     column->addSpacing(4);
     column->addWidget(m_example, 0, Qt::AlignLeft);
@@ -81,7 +81,8 @@ QWidget* CompareView::makeContent() {
     enableKeyboardScrolling(*m_scroll);
     QFrame* content = makePanel(m_scroll, QStringLiteral("compareContent"), "surface");
     m_headline = makeLabel(content, QStringLiteral("compareHeadline"), TypeRole::Title);
-    m_differences = makeLabel(content, QStringLiteral("compareWhat"), TypeRole::Small, "secondary");
+    m_differences =
+        makeLabel(content, QStringLiteral("compareSummary"), TypeRole::Small, "secondary");
     m_caveat = makeLabel(content, QStringLiteral("compareCaveat"), TypeRole::Small, "warning");
     m_killsTitle = makeLabel(content, QStringLiteral("compareKillsTitle"), TypeRole::Heading);
     m_kills = new DetectionTable(content);
@@ -108,7 +109,7 @@ QWidget* CompareView::makeContent() {
 
 QWidget* CompareView::makeMetricsTable(QWidget* parent) {
     auto* metrics = new QWidget(parent);
-    metrics->setObjectName(QStringLiteral("compareFigures"));
+    metrics->setObjectName(QStringLiteral("compareMetrics"));
     auto* grid = new QGridLayout(metrics);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setHorizontalSpacing(20);
@@ -196,7 +197,7 @@ void CompareView::onFrame() {
     m_options->setVisible(!frame.live);
     m_example->setVisible(!frame.live);
     m_example->setEnabled(frame.nodes.size() > 1);
-    m_example->setToolTip(frame.nodes.size() > 1 ? QString() : tr("This takes two nodes"));
+    m_example->setToolTip(frame.nodes.size() > 1 ? QString() : tr("Requires at least two nodes"));
     const bool live = frame.live;
     if (m_emptyText->property("live").toBool() != live) {
         m_emptyText->setProperty("live", live);
@@ -230,7 +231,8 @@ void CompareView::showMetrics(const sim::LabComparison& comparison) {
     const auto metrics = ComparisonFormatter::metricRows(comparison);
     const QString variantName =
         ComparisonFormatter::formatOverrides(ComparisonFormatter::extractOverrides(comparison));
-    const QStringList headers = {QString(), tr("this run"), tr("other run"), tr("this run has")};
+    const QStringList headers = {QString(), tr("This run"), tr("Other run"),
+                                 tr("This run vs. other")};
     for (int column = 0; column < kMetricColumns; ++column) {
         m_metricLabels[0][column]->setText(headers[column]);
     }
@@ -258,7 +260,7 @@ void CompareView::showCharts(const sim::LabComparison& comparison) {
         const ComparisonFormatter::ChartSpec& spec = charts[static_cast<std::size_t>(i)];
         m_charts[i]->setTitle(spec.title);
         m_charts[i]->setScale(spec.format, spec.minUpperBound);
-        m_charts[i]->setLines({{tr("this run"), spec.points(comparison.baseline), false},
+        m_charts[i]->setLines({{tr("This run"), spec.points(comparison.baseline), false},
                                {variantName, spec.points(comparison.variant), false}},
                               0, end);
     }
@@ -279,14 +281,16 @@ void CompareView::retranslate() {
     setAccessibleName(tr("Compare two runs"));
     m_emptyText->setText(
         m_model.frame().live
-            ? tr("Comparing needs a simulation: what happens on real sockets cannot be had twice.")
-            : tr("A second run with the same nodes, seed and script goes beside this one, and "
-                 "whatever you do to a node here is done there at the same time. Choose above what "
-                 "shall be different, or begin with an example: a few nodes stall for 6 s at a "
-                 "time, and the other run has no Lifeguard. You can undo what that does."));
-    m_example->setText(tr("Compare with no Lifeguard while nodes stall"));
+            ? tr("Comparison is available only in a simulation, because a live lab cannot be "
+                 "replayed.")
+            : tr("A second simulation runs in parallel with the same nodes, random seed and "
+                 "script. Faults that you apply to a node affect both runs at the same time. "
+                 "Choose the options for the other run above, or start with an example in which a "
+                 "few nodes repeatedly stall for 6 s and the other run has Lifeguard disabled. You "
+                 "can undo the example's faults."));
+    m_example->setText(tr("Run Lifeguard example"));
     m_example->setAccessibleName(m_example->text());
-    m_killsTitle->setText(tr("How killed nodes were found out"));
+    m_killsTitle->setText(tr("Failure detection times"));
     m_scroll->setAccessibleName(tr("Comparison"));
 }
 

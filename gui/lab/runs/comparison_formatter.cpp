@@ -96,19 +96,19 @@ std::vector<ComparisonFormatter::Preset> ComparisonFormatter::presets() {
         return OptionOverrides{{QLatin1String(name), QLatin1String(value)}};
     };
     return {
-        {tr("No Lifeguard"),
+        {tr("Lifeguard disabled"),
          {{"awarenessMaxMultiplier", "1"},
           {"suspicionMaxTimeoutMult", "1"},
           {"buddySystem", "no"}}},
-        {tr("Lifeguard without the buddy system"), item("buddySystem", "no")},
-        {tr("Gossip to 1 node at a time"), item("gossipNodes", "1")},
-        {tr("Gossip to 3 nodes at a time"), item("gossipNodes", "3")},
-        {tr("Gossip to 5 nodes at a time"), item("gossipNodes", "5")},
+        {tr("Lifeguard without buddy system"), item("buddySystem", "no")},
+        {tr("Gossip fanout 1"), item("gossipNodes", "1")},
+        {tr("Gossip fanout 3"), item("gossipNodes", "3")},
+        {tr("Gossip fanout 5"), item("gossipNodes", "5")},
         {tr("Suspicion multiplier 2"), item("suspicionMult", "2")},
         {tr("Suspicion multiplier 4"), item("suspicionMult", "4")},
         {tr("Suspicion multiplier 6"), item("suspicionMult", "6")},
         {tr("WAN timing"), item("timing", "wan")},
-        {tr("Timing of a local machine"), item("timing", "local")},
+        {tr("Local timing"), item("timing", "local")},
     };
 }
 
@@ -138,18 +138,20 @@ QString ComparisonFormatter::validateValue(const QString& name, const QString& v
     static const QRegularExpression kTime(QStringLiteral("^\\d+(\\.\\d+)?(ms|s|m|h)$"));
     static const QRegularExpression kNumber(QStringLiteral("^\\d{1,9}$"));
     if (value.isEmpty()) {
-        return tr("%1 needs a value; here it is %2.").arg(name, currentValue);
+        return tr("Missing value for %1 (this run uses %2).").arg(name, currentValue);
     }
     if (currentValue == QLatin1String("yes") || currentValue == QLatin1String("no")) {
         const bool fits = value == QLatin1String("yes") || value == QLatin1String("no");
-        return fits ? QString() : tr("%1 is yes or no.").arg(name);
+        return fits ? QString() : tr("Invalid value for %1: expected yes or no.").arg(name);
     }
     if (kNumber.match(currentValue).hasMatch() && currentValue != QLatin1String("0")) {
-        return kNumber.match(value).hasMatch() ? QString() : tr("%1 is a number.").arg(name);
+        return kNumber.match(value).hasMatch()
+                   ? QString()
+                   : tr("Invalid value for %1: expected a whole number.").arg(name);
     }
     return kTime.match(value).hasMatch() || value == QLatin1String("0")
                ? QString()
-               : tr("%1 is a time, such as 500ms or 2s.").arg(name);
+               : tr("Invalid value for %1: expected a duration such as 500ms or 2s.").arg(name);
 }
 
 OptionOverrides ComparisonFormatter::parseOverrides(const QString& text,
@@ -166,13 +168,13 @@ OptionOverrides ComparisonFormatter::parseOverrides(const QString& text,
         if (name == QLatin1String("timing")) {
             error = QStringList{"lan", "wan", "local"}.contains(value)
                         ? QString()
-                        : tr("The timing is lan, wan or local.");
+                        : tr("Invalid value for timing: expected lan, wan or local.");
         } else {
             const auto found = std::find_if(known.begin(), known.end(), [&name](const auto& item) {
                 return item.first == name.toStdString();
             });
             error = found == known.end()
-                        ? tr("There is no option \"%1\".").arg(name)
+                        ? tr("Unknown option \"%1\".").arg(name)
                         : validateValue(name, value, QString::fromStdString(found->second));
         }
         if (!error.isEmpty()) {
@@ -180,7 +182,7 @@ OptionOverrides ComparisonFormatter::parseOverrides(const QString& text,
         }
         options.insert(name, value);
     }
-    error = options.isEmpty() ? tr("Say which option shall be different.") : QString();
+    error = options.isEmpty() ? tr("Enter at least one option and its value.") : QString();
     return options;
 }
 
@@ -200,7 +202,7 @@ QString ComparisonFormatter::formatCount(std::uint64_t value) {
 
 QString ComparisonFormatter::formatCountDifference(std::uint64_t baseline, std::uint64_t variant) {
     if (baseline == variant) {
-        return tr("the same");
+        return tr("same");
     }
     return baseline > variant ? tr("%1 more").arg(formatCount(baseline - variant))
                               : tr("%1 fewer").arg(formatCount(variant - baseline));
@@ -210,17 +212,17 @@ QString ComparisonFormatter::formatRateDifference(double baseline, double varian
     constexpr double kSame = 0.5;
     constexpr double kManyTimes = 100;
     if (variant <= 0) {
-        return baseline <= 0 ? tr("the same") : QString();
+        return baseline <= 0 ? tr("same") : QString();
     }
     const double percent = 100 * (baseline / variant - 1);
     if (std::abs(percent) < kSame) {
-        return tr("the same");
+        return tr("same");
     }
     if (percent > kManyTimes) {
-        return tr("%1 times as much").arg(formatDecimal(baseline / variant));
+        return tr("%1× as much").arg(formatDecimal(baseline / variant));
     }
     const QString text = QLocale().toString(std::abs(percent), 'f', 0);
-    return percent > 0 ? tr("%1 % more").arg(text) : tr("%1 % less").arg(text);
+    return percent > 0 ? tr("%1% more").arg(text) : tr("%1% less").arg(text);
 }
 
 QString ComparisonFormatter::formatTimeDifference(std::optional<double> baseline,
@@ -230,10 +232,10 @@ QString ComparisonFormatter::formatTimeDifference(std::optional<double> baseline
         return {};
     }
     if (std::abs(*baseline - *variant) < kSameTime) {
-        return tr("the same");
+        return tr("same");
     }
     const QString text = formatDecimal(std::abs(*baseline - *variant));
-    return *baseline > *variant ? tr("%1 s later").arg(text) : tr("%1 s sooner").arg(text);
+    return *baseline > *variant ? tr("%1 s later").arg(text) : tr("%1 s earlier").arg(text);
 }
 
 std::vector<ComparisonFormatter::MetricRow> ComparisonFormatter::metricRows(
@@ -263,15 +265,15 @@ std::vector<ComparisonFormatter::MetricRow> ComparisonFormatter::metricRows(
         all.push_back({name, text(baselineValue), text(variantValue),
                        formatTimeDifference(baselineValue, variantValue)});
     };
-    counted(tr("False deaths"), &CurvePoint::falseDeaths);
-    counted(tr("False deaths of healthy nodes"), &CurvePoint::falseDeathsOfHealthy);
+    counted(tr("False positives"), &CurvePoint::falseDeaths);
+    counted(tr("False positives (healthy nodes)"), &CurvePoint::falseDeathsOfHealthy);
     counted(tr("Suspicions"), &CurvePoint::suspicions);
     counted(tr("Refutations"), &CurvePoint::refutations);
-    time(tr("Killed nodes: first suspected after"), &sim::KillDetection::suspected, false);
-    time(tr("Killed nodes: first declared dead after"), &sim::KillDetection::firstDead, false);
-    time(tr("Killed nodes: known to all after"), &sim::KillDetection::lastDead, true);
-    rate(tr("Datagrams per node and second"), &CurvePoint::datagrams, false);
-    rate(tr("Bytes per node and second"), &CurvePoint::bytes, true);
+    time(tr("Mean time to first suspicion"), &sim::KillDetection::suspected, false);
+    time(tr("Mean time to first detection"), &sim::KillDetection::firstDead, false);
+    time(tr("Mean time to detection by all nodes"), &sim::KillDetection::lastDead, true);
+    rate(tr("UDP packets/s per node"), &CurvePoint::datagrams, false);
+    rate(tr("Bytes/s per node"), &CurvePoint::bytes, true);
     all.push_back({tr("Mean health score (0 is healthy)"), formatDecimal(baseline.now.healthHigh),
                    formatDecimal(variant.now.healthHigh), QString()});
     return all;
@@ -281,21 +283,22 @@ QString ComparisonFormatter::headline(const sim::LabComparison& comparison) {
     const std::uint64_t baseline = comparison.baseline.now.falseDeaths;
     const std::uint64_t variant = comparison.variant.now.falseDeaths;
     if (baseline != variant) {
-        return tr("%n false death(s) against %1", nullptr, static_cast<int>(baseline))
+        return tr("%n false positive(s) vs. %1 in the other run", nullptr,
+                  static_cast<int>(baseline))
             .arg(formatCount(variant));
     }
     const auto baselineValue = meanTime(comparison.baseline, &sim::KillDetection::firstDead);
     const auto variantValue = meanTime(comparison.variant, &sim::KillDetection::firstDead);
     if (baselineValue && variantValue && std::abs(*baselineValue - *variantValue) >= 0.05) {
-        return tr("Killed nodes are declared dead after %1 s against %2 s")
+        return tr("Killed nodes declared dead after %1 s vs. %2 s in the other run")
             .arg(formatDecimal(*baselineValue), formatDecimal(*variantValue));
     }
     if (comparison.baseline.now.suspicions != comparison.variant.now.suspicions) {
-        return tr("%n suspicion(s) against %1", nullptr,
+        return tr("%n suspicion(s) vs. %1 in the other run", nullptr,
                   static_cast<int>(comparison.baseline.now.suspicions))
             .arg(formatCount(comparison.variant.now.suspicions));
     }
-    return tr("No difference in what the nodes believe so far");
+    return tr("No difference in failure detection so far");
 }
 
 QString ComparisonFormatter::caveat(const sim::LabComparison& comparison) {
@@ -303,14 +306,14 @@ QString ComparisonFormatter::caveat(const sim::LabComparison& comparison) {
     constexpr double kMinReportedLag = 0.5;
     const double behind = base::toSeconds(comparison.lag);
     if (behind >= kMinReportedLag) {
-        parts << tr("The other run is %1 s behind and catches up.").arg(formatDecimal(behind));
+        parts << tr("The other run is %1 s behind and is catching up.").arg(formatDecimal(behind));
     }
     if (comparison.skippedPacketActions > 0) {
-        parts << tr("%n message(s) that you dropped or delayed here went as usual there.", nullptr,
-                    static_cast<int>(comparison.skippedPacketActions));
+        parts << tr("%n manual message drop(s) or delay(s) did not apply to the other run.",
+                    nullptr, static_cast<int>(comparison.skippedPacketActions));
     }
     for (const base::Phrase& problem : comparison.problems) {
-        parts << tr("Not done there: %1.").arg(engineText(problem));
+        parts << tr("Cannot apply an action to the other run: %1.").arg(engineText(problem));
     }
     return parts.join(QLatin1Char(' '));
 }
@@ -329,12 +332,12 @@ std::vector<ComparisonFormatter::ChartSpec> ComparisonFormatter::charts() {
         return [member](const ComparisonSide& side) { return ratePoints(side, member); };
     };
     return {
-        {tr("False deaths"), whole, 3, counts(&CurvePoint::falseDeaths)},
+        {tr("False positives"), whole, 3, counts(&CurvePoint::falseDeaths)},
         {tr("Suspicions"), whole, 3, counts(&CurvePoint::suspicions)},
         {tr("Refutations"), whole, 3, counts(&CurvePoint::refutations)},
         {tr("Mean health score"), fine, 1, healthPoints},
-        {tr("Datagrams per node and second"), fine, 3, rates(&CurvePoint::datagrams)},
-        {tr("Bytes per node and second"), bytes, 300, rates(&CurvePoint::bytes)},
+        {tr("UDP packets/s per node"), fine, 3, rates(&CurvePoint::datagrams)},
+        {tr("Bytes/s per node"), bytes, 300, rates(&CurvePoint::bytes)},
     };
 }
 

@@ -46,7 +46,7 @@ public:
         QString difference;
     };
     static std::vector<MetricRow> metricRows(const sim::LabComparison& comparison);
-    /// Returns a one-line summary, for example "12 false deaths against 0."
+    /// Returns a one-line summary, for example "12 false positives vs. 0 in the other run".
     static QString headline(const sim::LabComparison& comparison);
     /// Returns a warning if the runs are currently not fully comparable, or an empty string.
     static QString caveat(const sim::LabComparison& comparison);

@@ -75,7 +75,7 @@ DetectionTable::DetectionTable(QWidget* parent) : QTableWidget(0, kDetectionColu
 
 QString DetectionTable::formatKnownToAll(const sim::KillDetection& detection) const {
     if (detection.restarted && detection.detectedBy < detection.peerCount) {
-        return tr("never: it runs again");
+        return tr("never (restarted)");
     }
     return detection.detectedBy >= detection.peerCount
                ? formatTime(detection.lastDead)
@@ -84,7 +84,7 @@ QString DetectionTable::formatKnownToAll(const sim::KillDetection& detection) co
 
 QString DetectionTable::formatPair(std::optional<base::Duration> baseline,
                                    std::optional<base::Duration> variant) const {
-    return tr("%1 against %2").arg(formatTime(baseline), formatTime(variant));
+    return tr("%1 vs. %2").arg(formatTime(baseline), formatTime(variant));
 }
 
 void DetectionTable::showKills(const LabModel& model, const sim::LabComparison& comparison) {
@@ -105,7 +105,7 @@ void DetectionTable::showKills(const LabModel& model, const sim::LabComparison& 
             TimeText::formatPreciseDuration(baseline.killed.time_since_epoch()),
             formatPair(baseline.suspected, variant.suspected),
             formatPair(baseline.firstDead, variant.firstDead),
-            tr("%1 against %2")
+            tr("%1 vs. %2")
                 .arg(formatKnownToAll(baseline),
                      other ? formatKnownToAll(variant) : TextFormat::placeholder()),
         };
@@ -118,9 +118,9 @@ void DetectionTable::showKills(const LabModel& model, const sim::LabComparison& 
 }
 
 void DetectionTable::retranslate() {
-    setAccessibleName(tr("How killed nodes were found out, in this run and in the other"));
-    setHorizontalHeaderLabels({tr("Node"), tr("Killed at"), tr("First suspected after"),
-                               tr("First dead after"), tr("Known to all after")});
+    setAccessibleName(tr("Failure detection times in both runs"));
+    setHorizontalHeaderLabels({tr("Node"), tr("Killed at"), tr("First suspicion"),
+                               tr("First detection"), tr("Detection by all")});
 }
 
 }  // namespace swimscope::gui

@@ -23,17 +23,17 @@ QString DisseminationFormatter::describeStart(const LabModel& model, const sim::
     const QString observer = model.nodeName(mark.observer);
     switch (mark.kind) {
         case sim::MarkKind::Started:
-            return tr("%1 starts").arg(host);
+            return tr("%1 started").arg(host);
         case sim::MarkKind::Suspected:
-            return tr("%1 suspects %2").arg(observer, host);
+            return tr("%1 suspected %2").arg(observer, host);
         case sim::MarkKind::Refuted:
-            return tr("%1 is alive after all").arg(host);
+            return tr("%1 refuted a suspicion").arg(host);
         case sim::MarkKind::Died:
-            return tr("%1 declares %2 dead").arg(observer, host);
+            return tr("%1 declared %2 dead").arg(observer, host);
         case sim::MarkKind::Left:
-            return tr("%1 has left").arg(host);
+            return tr("%1 left").arg(host);
         case sim::MarkKind::OtherFault:
-            return payload.isEmpty() ? QString() : tr("%1 tells all: %2").arg(host, payload);
+            return payload.isEmpty() ? QString() : tr("Broadcast from %1: %2").arg(host, payload);
         case sim::MarkKind::Killed:
         case sim::MarkKind::Leaving:
         case sim::MarkKind::Message:
@@ -73,38 +73,38 @@ QString DisseminationFormatter::title(const LabModel& model,
     const QString text = TextFormat::text(dissemination.text);
     switch (dissemination.kind) {
         case sim::UpdateKind::Alive:
-            return tr("%1 is alive, incarnation %2").arg(subject).arg(dissemination.incarnation);
+            return tr("%1 is alive (incarnation %2)").arg(subject).arg(dissemination.incarnation);
         case sim::UpdateKind::Suspect:
-            return tr("%1 is suspect, says %2").arg(subject, origin);
+            return tr("%1 suspected by %2").arg(subject, origin);
         case sim::UpdateKind::Dead:
-            return tr("%1 is dead, says %2").arg(subject, origin);
+            return tr("%1 declared dead by %2").arg(subject, origin);
         case sim::UpdateKind::Left:
-            return tr("%1 has left").arg(subject);
+            return tr("%1 left").arg(subject);
         case sim::UpdateKind::Text:
-            return tr("%1 told all: %2").arg(origin, text);
+            return tr("Broadcast from %1: %2").arg(origin, text);
         case sim::UpdateKind::Meta:
-            return tr("%1 has new metadata: %2").arg(subject, text);
+            return tr("Metadata update from %1: %2").arg(subject, text);
     }
     return {};
 }
 
 QString DisseminationFormatter::progress(const sim::LabDissemination& dissemination) {
     if (dissemination.notFound) {
-        return tr("On this branch it does not happen.");
+        return tr("This update does not occur on the current branch.");
     }
     if (dissemination.searchProgress) {
-        return tr("Looking for its beginning: %1 %")
+        return tr("Searching for the start of the update: %1%")
             .arg(QLocale().toString(static_cast<int>(100 * *dissemination.searchProgress)));
     }
     const QString informed =
-        tr("%1 of %n node(s) know it", nullptr, static_cast<int>(dissemination.members))
+        tr("Received by %1 of %n node(s)", nullptr, static_cast<int>(dissemination.members))
             .arg(QLocale().toString(dissemination.informed));
     if (dissemination.supersededCount > 0) {
-        return tr("%1, %2 have newer news of it instead")
+        return tr("%1 (%2 received a newer update instead)")
             .arg(informed, QLocale().toString(dissemination.supersededCount));
     }
     return dissemination.finished && dissemination.informed < dissemination.members
-               ? tr("%1; it is told no more").arg(informed)
+               ? tr("%1 (dissemination has ended)").arg(informed)
                : informed;
 }
 
@@ -116,16 +116,16 @@ QString DisseminationFormatter::formula(const sim::LabDissemination& disseminati
             : QLocale().toString(theory.fanOut);
     const auto peers = theory.members > 0 ? theory.members - 1 : 0;
     const QString text =
-        tr("Formula: 1 / (1 + %1 e^(-%2 t / %3 s)). Each node that knows tells %4 others every "
-           "%3 s, chosen at random; loss %5 %.")
+        tr("Formula: 1 / (1 + %1 e^(-%2 t / %3 s)). Every %3 s, each node that has the update "
+           "gossips it to random peers (fanout %4, packet loss %5%).")
             .arg(QLocale().toString(static_cast<qulonglong>(peers)), rate,
                  QLocale().toString(base::toSeconds(theory.interval), 'g', 3),
                  QLocale().toString(theory.fanOut), TextFormat::percent(100 * theory.loss));
     const std::uint64_t maximum = std::uint64_t{theory.retransmitLimit} * theory.members;
     return dissemination.transmissions && *dissemination.transmissions > maximum
                ? text + QLatin1Char(' ') +
-                     tr("It was told more often, because a node begins to count anew when further "
-                        "nodes say the same.")
+                     tr("The measured transmissions exceed the limit because a node resets its "
+                        "retransmit count when other nodes confirm the update.")
                : text;
 }
 
@@ -134,11 +134,12 @@ QList<DisseminationFormatter::MetricRow> DisseminationFormatter::metricRows(
     const sim::SpreadTheory& theory = dissemination.theory;
     const bool known = !theory.curve.empty();
     QList<MetricRow> all = {
-        {tr("Half of the nodes knew after"), formatDelay(dissemination.timeToHalf),
+        {tr("Time to reach 50% of nodes"), formatDelay(dissemination.timeToHalf),
          known ? formatDelay(theory.timeToHalf) : TextFormat::placeholder()},
-        {tr("99 % of the nodes knew after"), formatDelay(dissemination.timeTo99Percent),
+        {tr("Time to reach 99% of nodes"), formatDelay(dissemination.timeTo99Percent),
          known ? formatDelay(theory.timeTo99Percent) : TextFormat::placeholder()},
-        {tr("All knew after"), formatDelay(dissemination.timeToAll), TextFormat::placeholder()},
+        {tr("Time to reach all nodes"), formatDelay(dissemination.timeToAll),
+         TextFormat::placeholder()},
     };
     QString valueText = TextFormat::placeholder();
     QString each = TextFormat::placeholder();
@@ -150,14 +151,14 @@ QList<DisseminationFormatter::MetricRow> DisseminationFormatter::metricRows(
     }
     const auto maximum =
         static_cast<qint64>(theory.retransmitLimit) * static_cast<qint64>(theory.members);
-    all.append({tr("Times told, in datagrams"), valueText, tr("at most %1").arg(maximum)});
-    all.append({tr("Times told by each node"), each, tr("at most %1").arg(theory.retransmitLimit)});
+    all.append({tr("Transmissions (UDP packets)"), valueText, tr("at most %1").arg(maximum)});
+    all.append({tr("Transmissions per node"), each, tr("at most %1").arg(theory.retransmitLimit)});
     return all;
 }
 
 std::vector<RunChart::Line> DisseminationFormatter::chartLines(
     const sim::LabDissemination& dissemination, double& end) {
-    RunChart::Line measured{tr("measured"), {}, /*steps=*/true};
+    RunChart::Line measured{tr("Measured"), {}, /*steps=*/true};
     if (dissemination.samples != nullptr) {
         for (const sim::CoverageSample& sample : *dissemination.samples) {
             const double fraction = 100 * sample.coverage();
@@ -171,7 +172,7 @@ std::vector<RunChart::Line> DisseminationFormatter::chartLines(
         const double last = measured.points.back().high;
         measured.points.push_back({std::min(end, std::max(until, 0.0)), last, last});
     }
-    RunChart::Line expected{tr("formula"), {}, false};
+    RunChart::Line expected{tr("Predicted"), {}, false};
     for (const auto& [seconds, fraction] : dissemination.theory.curve) {
         if (seconds <= end) {
             expected.points.push_back({seconds, 100 * fraction, 100 * fraction});

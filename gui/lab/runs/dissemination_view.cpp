@@ -134,7 +134,7 @@ QWidget* DisseminationView::makeContent() {
 
 QWidget* DisseminationView::makeMetricsTable(QWidget* parent) {
     auto* metrics = new QWidget(parent);
-    metrics->setObjectName(QStringLiteral("disseminationFigures"));
+    metrics->setObjectName(QStringLiteral("disseminationMetrics"));
     auto* grid = new QGridLayout(metrics);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setHorizontalSpacing(20);
@@ -190,7 +190,7 @@ void DisseminationView::onFrame() {
 
 void DisseminationView::updateBroadcastButton() {
     const sim::LabFrame& frame = m_model.frame();
-    m_start->setText(tr("Start a broadcast at %1").arg(m_model.nodeName(broadcastOrigin())));
+    m_start->setText(tr("Broadcast from %1").arg(m_model.nodeName(broadcastOrigin())));
     m_start->setAccessibleName(m_start->text());
     // A node must be running to broadcast. The simulator checks any other conditions.
     const QString disabledReason =
@@ -201,9 +201,9 @@ void DisseminationView::updateBroadcastButton() {
     const bool isPaused = m_dissemination != nullptr && !m_dissemination->searchProgress &&
                           !m_dissemination->finished && !m_dissemination->notFound &&
                           m_dissemination->informed < m_dissemination->members && !frame.running;
-    m_note->setText(frame.live ? tr("Following an update needs a simulation: on real sockets "
-                                    "nobody can look into every node.")
-                    : isPaused ? tr("The lab stands still: run it to see the update spread.")
+    m_note->setText(frame.live ? tr("Update tracking is available only in a simulation, because it "
+                                    "needs the internal state of every node.")
+                    : isPaused ? tr("The simulation is paused. Run it to see the update spread.")
                                : QString());
 }
 
@@ -211,14 +211,14 @@ void DisseminationView::showDissemination(const sim::LabDissemination& dissemina
     const bool found = !dissemination.searchProgress && !dissemination.notFound;
     m_title->setText(found ? DisseminationFormatter::title(m_model, dissemination)
                            : DisseminationFormatter::describeStart(m_model, dissemination.mark,
-                                                                   tr("an update")));
+                                                                   tr("user message")));
     m_progress->setText(DisseminationFormatter::progress(dissemination));
     m_formula->setText(found ? DisseminationFormatter::formula(dissemination) : QString());
     double end = 1;
     auto lines = DisseminationFormatter::chartLines(dissemination, end);
     m_chart->setLines(std::move(lines), 0, end);
     const auto metrics = DisseminationFormatter::metricRows(dissemination);
-    const QStringList headers = {QString(), tr("measured"), tr("formula")};
+    const QStringList headers = {QString(), tr("Measured"), tr("Predicted")};
     for (int column = 0; column < kSpreadColumns; ++column) {
         m_metricLabels[0][column]->setText(headers[column]);
     }
@@ -240,19 +240,18 @@ void DisseminationView::showEvent(QShowEvent* event) {
 }
 
 void DisseminationView::retranslate() {
-    setAccessibleName(tr("How an update spreads"));
+    setAccessibleName(tr("Update dissemination"));
     m_listTitle->setText(tr("Updates"));
-    m_list->setAccessibleName(tr("Updates that began on this branch, newest first"));
-    m_emptyTitle->setText(tr("Who knows it, and since when?"));
+    m_list->setAccessibleName(tr("Updates on this branch, newest first"));
+    m_emptyTitle->setText(tr("No update selected"));
     m_emptyText->setText(
-        tr("News spreads as an epidemic does: whoever knows it tells a few others at random, again "
-           "and "
-           "again, until it has been told often enough. Choose an update from the list, or start a "
-           "broadcast: the share of nodes that know it is drawn beside what the formula says."));
-    m_chart->setTitle(tr("Share of the nodes that know it, by seconds since it began"));
-    m_chart->setScale(
-        [](double value) { return tr("%1 %").arg(QLocale().toString(value, 'f', 0)); }, 100,
-        /*fixedTop=*/true);
+        tr("Gossip spreads like an epidemic. Each node that has an update repeatedly sends it to a "
+           "few random peers until it reaches the retransmit limit. Select an update from the list "
+           "or start a broadcast to compare the measured spread with the prediction."));
+    m_chart->setTitle(tr("Nodes reached over time"));
+    m_chart->setScale([](double value) { return tr("%1%").arg(QLocale().toString(value, 'f', 0)); },
+                      100,
+                      /*fixedTop=*/true);
     updateBroadcastButton();
 }
 

@@ -58,7 +58,7 @@ QWidget* NewLabDialog::makeKindSelector() {
     row->setSpacing(0);
     m_kinds = makeSegments(box, QStringLiteral("labKind"), 2);
     m_kinds[0]->setText(tr("Simulation"));
-    m_kinds[1]->setText(tr("Live, on this computer"));
+    m_kinds[1]->setText(tr("Live (on this host)"));
     for (QToolButton* kind : std::as_const(m_kinds)) {
         kind->setAccessibleName(kind->text());
         kind->setMinimumHeight(30);
@@ -66,7 +66,7 @@ QWidget* NewLabDialog::makeKindSelector() {
         connect(kind, &QToolButton::clicked, this, &NewLabDialog::updateControls);
     }
     row->addStretch(1);
-    m_description = makeLabel(box, QStringLiteral("labKindSays"), TypeRole::Small, "secondary");
+    m_description = makeLabel(box, QStringLiteral("labKindText"), TypeRole::Small, "secondary");
     m_description->setWordWrap(true);
     auto* column = new QVBoxLayout(box);
     column->setContentsMargins(0, 0, 0, 0);
@@ -102,28 +102,30 @@ QDoubleSpinBox* NewLabDialog::addPercentBox(QFormLayout& form, const char* name,
 void NewLabDialog::addExternalNodeRows(QFormLayout& form, const QList<LabNetwork>& networks) {
     m_bind = new QComboBox(this);
     m_bind->setObjectName(QStringLiteral("newLabBind"));
-    m_bind->addItem(tr("Programs on this computer"), LabRequest().bind);
+    m_bind->addItem(tr("This host only"), LabRequest().bind);
     for (const LabNetwork& network : networks) {
-        m_bind->addItem(tr("This network: %1 (%2)").arg(network.address, network.interface),
+        m_bind->addItem(tr("Network: %1 (%2)").arg(network.address, network.interface),
                         network.address);
     }
-    m_bind->setAccessibleName(tr("Who can join"));
-    form.addRow(tr("Who can join"), m_bind);
+    m_bind->setAccessibleName(tr("Allow joins from"));
+    form.addRow(tr("Allow joins from"), m_bind);
     connect(m_bind, &QComboBox::currentIndexChanged, this, &NewLabDialog::updateControls);
     m_appProtocol = new QComboBox(this);
-    m_appProtocol->setObjectName(QStringLiteral("newLabGuests"));
-    m_appProtocol->addItem(tr("memberlist, such as a Go program"), QStringLiteral("plain"));
+    m_appProtocol->setObjectName(QStringLiteral("newLabExternalNodes"));
+    m_appProtocol->addItem(tr("memberlist (e.g. a Go program)"), QStringLiteral("plain"));
     m_appProtocol->addItem(QStringLiteral("Serf"), QStringLiteral("serf"));
-    m_appProtocol->setAccessibleName(tr("Programs from outside speak"));
-    m_appProtocol->setToolTip(tr("What other programs must speak to join the lab"));
-    form.addRow(tr("Guests speak"), m_appProtocol);
+    m_appProtocol->setAccessibleName(tr("Application of external nodes"));
+    m_appProtocol->setToolTip(
+        tr("Application protocol that external nodes must use to join the lab"));
+    form.addRow(tr("Application"), m_appProtocol);
     connect(m_appProtocol, &QComboBox::currentIndexChanged, this, &NewLabDialog::updateControls);
     m_label = new QLineEdit(this);
     m_label->setObjectName(QStringLiteral("newLabLabel"));
     m_label->setMaxLength(kMaxLabelLength);
     m_label->setPlaceholderText(tr("None"));
     m_label->setAccessibleName(tr("Label"));
-    m_label->setToolTip(tr("Keeps two labs in one network apart. Serf agents have none."));
+    m_label->setToolTip(tr(
+        "Isolates this lab from other labs on the same network. Serf agents do not use labels."));
     form.addRow(tr("Label"), m_label);
 }
 
@@ -134,28 +136,28 @@ QWidget* NewLabDialog::makeForm(const QList<LabNetwork>& networks) {
     form->setHorizontalSpacing(12);
     form->setVerticalSpacing(8);
     m_nodes = addSpinBox(*form, "newLabNodes", tr("Nodes"), 1, kMaxNodes);
-    m_seed = addSpinBox(*form, "newLabSeed", tr("Seed"), 1, 999999999);
-    m_seed->setToolTip(tr("The same seed gives the same run"));
+    m_seed = addSpinBox(*form, "newLabSeed", tr("Random seed"), 1, 999999999);
+    m_seed->setToolTip(tr("Use the same seed to reproduce a run"));
     m_timing = new QComboBox(box);
     m_timing->setObjectName(QStringLiteral("newLabTiming"));
-    m_timing->addItem(tr("LAN: a probe a second"), QStringLiteral("lan"));
-    m_timing->addItem(tr("WAN: a probe in 5 seconds"), QStringLiteral("wan"));
-    m_timing->addItem(tr("Local: a probe a second, short timeouts"), QStringLiteral("local"));
+    m_timing->addItem(tr("LAN (1 s probe interval)"), QStringLiteral("lan"));
+    m_timing->addItem(tr("WAN (5 s probe interval)"), QStringLiteral("wan"));
+    m_timing->addItem(tr("Local (1 s probe interval, short timeouts)"), QStringLiteral("local"));
     m_timing->setAccessibleName(tr("Timing"));
     form->addRow(tr("Timing"), m_timing);
     m_variant = new QComboBox(box);
     m_variant->setObjectName(QStringLiteral("newLabVariant"));
-    m_variant->addItem(tr("SWIM with Lifeguard, as memberlist has it"));
+    m_variant->addItem(tr("SWIM with Lifeguard (memberlist default)"));
     m_variant->addItem(tr("SWIM with suspicion, without Lifeguard"));
     m_variant->setAccessibleName(tr("Protocol"));
     form->addRow(tr("Protocol"), m_variant);
     addExternalNodeRows(*form, networks);
     m_latency = addSpinBox(*form, "newLabLatency", tr("Latency"), 0, kMaxLatencyMs);
     m_latency->setSuffix(tr(" ms"));
-    m_latency->setToolTip(tr("One way, give or take a third"));
-    m_loss = addPercentBox(*form, "newLabLoss", tr("Loss"));
-    m_duplicate = addPercentBox(*form, "newLabDuplicate", tr("Duplicated"));
-    m_reorder = addPercentBox(*form, "newLabReorder", tr("Reordered"));
+    m_latency->setToolTip(tr("One-way latency, with jitter of up to one third of this value"));
+    m_loss = addPercentBox(*form, "newLabLoss", tr("Packet loss"));
+    m_duplicate = addPercentBox(*form, "newLabDuplicate", tr("Duplication"));
+    m_reorder = addPercentBox(*form, "newLabReorder", tr("Reordering"));
     return box;
 }
 
@@ -164,7 +166,7 @@ QWidget* NewLabDialog::makeButtonRow() {
     auto* cancel = makeButton(box, QStringLiteral("newLabCancel"));
     cancel->setText(tr("Cancel"));
     m_open = makeButton(box, QStringLiteral("newLabOpen"), "primary");
-    m_open->setText(tr("Open the lab"));
+    m_open->setText(tr("Open lab"));
     m_open->setDefault(true);
     auto* row = new QHBoxLayout(box);
     row->setContentsMargins(0, 4, 0, 0);
@@ -190,12 +192,12 @@ bool NewLabDialog::isOpenToNetwork() const {
 void NewLabDialog::updateControls() {
     m_description->setText(
         isOpenToNetwork()
-            ? tr("Real nodes, in real time. Whoever is in this network can join, send messages, "
-                 "and is seen by all others. There is no password.")
-        : isLive() ? tr("Real nodes on loopback, in real time. Other programs join them by "
-                        "address; nothing can be taken back.")
-                   : tr("Virtual time: pause, step, go back, undo. Nothing here touches a "
-                        "network."));
+            ? tr("Runs real nodes in real time. Anyone on this network can join without a password "
+                 "and send messages. Nodes that join are visible to all other nodes.")
+        : isLive() ? tr("Runs real nodes in real time on the loopback interface. Other programs on "
+                        "this host can join. Actions cannot be undone.")
+                   : tr("Runs in virtual time with no network traffic. You can pause, step, rewind "
+                        "and undo."));
     m_description->setAccessibleName(m_description->text());
     m_nodes->setMaximum(isLive() ? kMaxLiveNodes : kMaxNodes);
     m_seed->setEnabled(!isLive());

@@ -51,8 +51,8 @@ QStringList optionNames(const sim::LabFrame& frame) {
 
 OptionPanel::OptionPanel(LabModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("optionPanel"));
-    m_baselineLabel = makeLabel(this, QStringLiteral("compareHere"), TypeRole::BodyStrong);
-    m_variantLabel = makeLabel(this, QStringLiteral("compareThere"), TypeRole::BodyStrong);
+    m_baselineLabel = makeLabel(this, QStringLiteral("compareBaseline"), TypeRole::BodyStrong);
+    m_variantLabel = makeLabel(this, QStringLiteral("compareVariant"), TypeRole::BodyStrong);
     m_presets = new QComboBox(this);
     m_presets->setObjectName(QStringLiteral("comparePreset"));
     m_variantLabel->setBuddy(m_presets);
@@ -64,7 +64,7 @@ OptionPanel::OptionPanel(LabModel& model, QWidget* parent) : QWidget(parent), m_
     m_options->setCompleter(m_completer);
     m_compare = makeButton(this, QStringLiteral("compareStart"), "primary");
     m_stop = makeButton(this, QStringLiteral("compareStop"), "flat");
-    m_errorLabel = makeLabel(this, QStringLiteral("compareWrong"), TypeRole::Small, "error");
+    m_errorLabel = makeLabel(this, QStringLiteral("compareError"), TypeRole::Small, "error");
     m_errorLabel->setWordWrap(true);
     m_errorLabel->hide();
 
@@ -185,20 +185,20 @@ void OptionPanel::populatePresets() {
     const QSignalBlocker blocker(m_presets);
     const int row = std::max(m_presets->currentIndex(), 0);
     m_presets->clear();
-    m_presets->addItem(tr("nothing"));
+    m_presets->addItem(tr("None"));
     for (const ComparisonFormatter::Preset& preset : ComparisonFormatter::presets()) {
         m_presets->addItem(preset.name);
     }
-    m_presets->addItem(tr("Other options..."));
+    m_presets->addItem(tr("Custom options…"));
     m_presets->setCurrentIndex(row);
 }
 
 void OptionPanel::retranslate() {
     populatePresets();
     m_baselineLabel->setText(tr("This run"));
-    m_variantLabel->setText(tr("against"));
-    m_presets->setAccessibleName(tr("What this run is compared with"));
-    setWidgetNames(*m_options, m_options->objectName(), tr("Options of the other run"));
+    m_variantLabel->setText(tr("vs."));
+    m_presets->setAccessibleName(tr("Comparison preset"));
+    setWidgetNames(*m_options, m_options->objectName(), tr("Options for the other run"));
     m_options->setPlaceholderText(tr("suspicionMult 6, gossipNodes 2"));
     m_compare->setText(tr("Compare"));
     m_compare->setAccessibleName(tr("Compare with these options"));

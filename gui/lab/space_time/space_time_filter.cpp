@@ -61,7 +61,7 @@ void SpaceTimeFilter::updateIcons() {
 void SpaceTimeFilter::retranslate() {
     for (int style = 0; style < m_buttons.size(); ++style) {
         const QString label =
-            tr("Show messages: %1").arg(messageStyleName(static_cast<MessageStyle>(style)));
+            tr("Show %1 messages").arg(messageStyleName(static_cast<MessageStyle>(style)));
         m_buttons[style]->setAccessibleName(label);
         m_buttons[style]->setToolTip(label);
     }

@@ -87,15 +87,15 @@ void SpaceTimeLegend::setSubject(const QString& name) {
 }
 
 QStringList SpaceTimeLegend::rowLabels() const {
-    return {tr("believes %1 alive").arg(m_subject),
-            tr("believes %1 suspect").arg(m_subject),
-            tr("believes %1 dead").arg(m_subject),
-            tr("carries the doubt"),
-            tr("carries the death"),
-            tr("carries that it lives"),
-            tr("lost"),
-            tr("cut off or not running"),
-            tr("a probe that failed")};
+    return {tr("reports %1 as alive").arg(m_subject),
+            tr("reports %1 as suspect").arg(m_subject),
+            tr("reports %1 as dead").arg(m_subject),
+            tr("suspect message"),
+            tr("dead message"),
+            tr("alive message"),
+            tr("lost message"),
+            tr("isolated or not running"),
+            tr("failed probe")};
 }
 
 void SpaceTimeLegend::paintEvent(QPaintEvent*) {
@@ -117,7 +117,7 @@ void SpaceTimeLegend::paintEvent(QPaintEvent*) {
 }
 
 void SpaceTimeLegend::updateAccessibleText() {
-    setAccessibleName(tr("Key"));
+    setAccessibleName(tr("Legend"));
     setAccessibleDescription(TextFormat::list(rowLabels()));
 }
 

@@ -184,7 +184,7 @@ void SpaceTimePainter::paintProbeBand() {
         return;
     }
     m_painter.fillRect(QRectF(left, m_area.top(), right - left, m_area.height()), theme().band);
-    const QString caption = SpaceTimeText::tr("%1 probes, %2")
+    const QString caption = SpaceTimeText::tr("Probe by %1 (%2)")
                                 .arg(m_scene.model.nodeName(probe->prober),
                                      TimeText::formatDuration(probe->to - probe->from));
     m_painter.setFont(typeFont(TypeRole::Tiny));

@@ -35,7 +35,7 @@ SpaceTimeSidePanel::SpaceTimeSidePanel(LabModel& model, SpaceTimeChart& chart, Q
     scroll->setWidget(panel);
     m_summary = makeLabel(panel, QStringLiteral("spaceTimeSummary"), TypeRole::BodyStrong);
     m_summary->setWordWrap(true);
-    m_lastSuspicionButton = makeButton(panel, QStringLiteral("spaceTimeToDoubt"));
+    m_lastSuspicionButton = makeButton(panel, QStringLiteral("spaceTimeToSuspicion"));
     m_list = new QListWidget(panel);
     m_list->setObjectName(QStringLiteral("spaceTimeSteps"));
     m_list->setFrameShape(QFrame::NoFrame);
@@ -147,7 +147,7 @@ void SpaceTimeSidePanel::onDigest() {
     const sim::MessageTrace& trace = m_chart.trace();
     const QString subject = m_model.nodeName(trace.window.subject);
     m_summary->setText(TraceText::formatSummary(m_model, trace, m_chart.digest()));
-    m_count->setText(tr("nodes that believe %1 suspect (dashed: dead)").arg(subject));
+    m_count->setText(tr("Nodes that report %1 as suspect (solid) or dead (dashed)").arg(subject));
     m_suspicionChart->setCounts(m_chart.digest().suspicionCounts, trace.window.from,
                                 trace.window.to, trace.until);
     m_legend->setSubject(subject);
@@ -163,12 +163,12 @@ void SpaceTimeSidePanel::onFrame() {
 }
 
 void SpaceTimeSidePanel::retranslate() {
-    setAccessibleName(tr("What happens"));
-    m_list->setAccessibleName(tr("Step by step; Enter goes to that moment"));
-    m_list->setToolTip(tr("Enter or a double click goes to that moment."));
-    m_chartTitle->setText(tr("Doubt over time"));
-    m_legendTitle->setText(tr("Key"));
-    m_lastSuspicionButton->setText(tr("To the last doubt"));
+    setAccessibleName(tr("Trace details"));
+    m_list->setAccessibleName(tr("Trace events"));
+    m_list->setToolTip(tr("Double-click an event or press Enter to go to its time."));
+    m_chartTitle->setText(tr("Suspicion over time"));
+    m_legendTitle->setText(tr("Legend"));
+    m_lastSuspicionButton->setText(tr("Go to last suspicion"));
     m_lastSuspicionButton->setAccessibleName(m_lastSuspicionButton->text());
 }
 

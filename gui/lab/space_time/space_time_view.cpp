@@ -271,32 +271,32 @@ void SpaceTimeView::updateEmptyState() {
     const bool noTrace = m_chart->trace().window.subject == sim::kNoHost;
     m_stack->setCurrentIndex(noRun || noTrace ? 1 : 0);
     m_run->setVisible(noRun && !frame.live && !frame.nodes.empty());
-    m_empty->setText(frame.live ? tr("A diagram is told by running a simulation again, which real "
-                                     "sockets cannot do. The map shows what is happening now.")
-                     : frame.nodes.empty() ? tr("The cluster is being made.")
-                     : !noRun
-                         ? tr("The run is gone through again for what was said and believed.")
-                         : tr("Nothing has happened yet. Let the simulation run, and every message "
-                              "and every change of belief is drawn here."));
+    m_empty->setText(
+        frame.live ? tr("The space-time diagram is available only in a simulation, because a live "
+                        "lab cannot be replayed. Use the map to see current activity.")
+        : frame.nodes.empty() ? tr("Creating the cluster…")
+        : !noRun              ? tr("Replaying the run to collect messages and state changes…")
+                 : tr("No events yet. Run the simulation to see messages and state changes here."));
 }
 
 void SpaceTimeView::showStatus() {
     const sim::MessageTrace& content = m_chart->trace();
-    QStringList parts{tr("%1 shown").arg(TimeText::formatDuration(m_width))};
+    QStringList parts{tr("Time range: %1").arg(TimeText::formatDuration(m_width))};
     if (m_lastTrace != nullptr && m_lastTrace->progress) {
-        parts << tr("running again, %1 %").arg(qRound(*m_lastTrace->progress * 100));
+        parts << tr("replaying (%1%)").arg(qRound(*m_lastTrace->progress * 100));
     }
     parts << tr("%n message(s)", nullptr, static_cast<int>(content.messages.size()));
     if (content.omittedMessages > 0) {
-        parts << tr("%n more had no room", nullptr, static_cast<int>(content.omittedMessages));
+        parts << tr("%n more omitted (trace limit)", nullptr,
+                    static_cast<int>(content.omittedMessages));
     }
     if (const std::size_t omitted = m_chart->digest().omittedArrows; omitted > 0) {
-        parts << tr("%n of them not drawn, for clearness", nullptr, static_cast<int>(omitted));
+        parts << tr("%n hidden for readability", nullptr, static_cast<int>(omitted));
     }
     m_status->setText(parts.join(QStringLiteral("  ·  ")));
     m_present->setEnabled(!m_following);
-    m_present->setToolTip(m_following ? tr("This is the present")
-                                      : tr("Back to the present (Home)"));
+    m_present->setToolTip(m_following ? tr("Already following the current time")
+                                      : tr("Go to current time (Home)"));
     const double seconds = base::toSeconds(m_width);
     const auto usual = std::find(kWindowSeconds.begin(), kWindowSeconds.end(), seconds);
     m_windows->setPlaceholderText(tr("%1 s").arg(QLocale().toString(seconds, 'g', 3)));
@@ -328,23 +328,23 @@ void SpaceTimeView::retranslateLanes() {
     const auto laneCount = static_cast<int>(digest.lanes.size());
     m_lanes->setItemText(
         0,
-        all ? tr("Those that took part")
-            : tr("%1 of %2 lanes").arg(locale.toString(laneCount), locale.toString(digest.hosts)));
-    m_lanes->setItemText(1, tr("All %1 lanes").arg(locale.toString(digest.hosts)));
+        all ? tr("Involved nodes")
+            : tr("%1 of %2 nodes").arg(locale.toString(laneCount), locale.toString(digest.hosts)));
+    m_lanes->setItemText(1, tr("All %1 nodes").arg(locale.toString(digest.hosts)));
 }
 
 void SpaceTimeView::retranslate() {
     setAccessibleName(tr("Space-time"));
-    m_subjectLabel->setText(tr("Belief about"));
-    m_subjects->setAccessibleName(tr("About whom beliefs are shown"));
-    m_lanes->setAccessibleName(tr("Which nodes have a lane"));
-    m_windows->setAccessibleName(tr("How much time is shown"));
+    m_subjectLabel->setText(tr("State of"));
+    m_subjects->setAccessibleName(tr("Node to trace"));
+    m_lanes->setAccessibleName(tr("Nodes to show"));
+    m_windows->setAccessibleName(tr("Time range"));
     const QLocale locale;
     for (int i = 0; i < m_windows->count(); ++i) {
         m_windows->setItemText(i,
                                tr("%1 s").arg(locale.toString(m_windows->itemData(i).toDouble())));
     }
-    m_present->setAccessibleName(tr("Back to the present"));
+    m_present->setAccessibleName(tr("Go to current time"));
     m_run->setText(tr("Run"));
     m_run->setAccessibleName(m_run->text());
     retranslateLanes();

@@ -28,7 +28,7 @@ int countForState(const SuspicionCount& count, swim::State state) {
 }  // namespace
 
 SuspicionChart::SuspicionChart(QWidget* parent) : QWidget(parent) {
-    setObjectName(QStringLiteral("doubtChart"));
+    setObjectName(QStringLiteral("suspicionChart"));
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setScaledHeight(*this, kSuspicionChartHeight);
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this,
@@ -136,8 +136,8 @@ void SuspicionChart::paintEvent(QPaintEvent*) {
 }
 
 void SuspicionChart::updateAccessibleText() {
-    setAccessibleName(tr("How many nodes doubt it"));
-    setAccessibleDescription(tr("At most %n node(s) at once.", nullptr, peakCount()));
+    setAccessibleName(tr("Suspicion chart"));
+    setAccessibleDescription(tr("Peak: %n node(s)", nullptr, peakCount()));
 }
 
 }  // namespace swimscope::gui

@@ -28,15 +28,15 @@ QString TraceText::formatNote(const LabModel& model, const sim::MessageTrace& tr
     const QString subject = model.nodeName(trace.window.subject);
     switch (note.kind) {
         case TraceAnnotation::Kind::LostProbe:
-            return tr("%1, lost").arg(traceMessageName(trace.messages[note.message]));
+            return tr("%1 (lost)").arg(traceMessageName(trace.messages[note.message]));
         case TraceAnnotation::Kind::Suspects:
             return tr("suspects %1").arg(subject);
         case TraceAnnotation::Kind::Dies:
-            return tr("holds %1 for dead").arg(subject);
+            return tr("marks %1 as dead").arg(subject);
         case TraceAnnotation::Kind::Leaves:
-            return tr("knows that %1 left").arg(subject);
+            return tr("marks %1 as left").arg(subject);
         case TraceAnnotation::Kind::Refutes:
-            return tr("refutes, incarnation %1").arg(note.number);
+            return tr("refutes (incarnation %1)").arg(note.number);
         case TraceAnnotation::Kind::ActualState:
             break;
     }
@@ -46,14 +46,14 @@ QString TraceText::formatNote(const LabModel& model, const sim::MessageTrace& tr
 QString TraceText::formatStep(const LabModel& model, const sim::TraceMessage& message) {
     const QString route = QStringLiteral("%1 \u2192 %2")
                               .arg(model.nodeName(message.from), model.nodeName(message.to));
-    return message.lost ? tr("%1, %2, lost").arg(route, traceMessageName(message))
+    return message.lost ? tr("%1, %2 (lost)").arg(route, traceMessageName(message))
                         : QStringLiteral("%1, %2").arg(route, traceMessageName(message));
 }
 
 QString TraceText::formatPayload(const LabModel& model, sim::HostId subject,
                                  const sim::TraceMessage& message) {
     return message.update
-               ? tr("%1 is %2, incarnation %3")
+               ? tr("%1 is %2 (incarnation %3)")
                      .arg(model.nodeName(subject), TextFormat::stateLabel(message.update->state),
                           QString::number(message.update->incarnation))
                : QString();
@@ -63,13 +63,13 @@ QString TraceText::formatToolTip(const LabModel& model, sim::HostId subject,
                                  const sim::TraceMessage& message) {
     QStringList lines{formatStep(model, message)};
     if (const QString payload = formatPayload(model, subject, message); !payload.isEmpty()) {
-        lines << tr("It says: %1").arg(payload);
+        lines << tr("Update: %1").arg(payload);
     }
-    lines << tr("sent at %1").arg(TimeText::formatTime(message.sent));
+    lines << tr("Sent at %1").arg(TimeText::formatTime(message.sent));
     if (message.lost) {
-        lines << tr("never arrived");
+        lines << tr("Lost in transit");
     } else if (message.arrival) {
-        lines << tr("arrives at %1, after %2 ms")
+        lines << tr("Arrives at %1 (latency %2 ms)")
                      .arg(TimeText::formatTime(*message.arrival),
                           QLocale().toString(base::toMilliseconds(*message.arrival - message.sent),
                                              'f', 1));
@@ -93,7 +93,7 @@ QString TraceText::formatLane(const LabModel& model, const TraceLane& lane) {
     }
     for (const ActualStateSpan& span : lane.actualStates) {
         if (span.actualState != sim::HostStatus::Running && parts.size() < 2 * int(kMaxSpans)) {
-            parts << tr("truly %1 from %2")
+            parts << tr("actually %1 from %2")
                          .arg(MapText::actualState(span.actualState),
                               TimeText::formatTime(span.from));
         }
@@ -117,22 +117,24 @@ QString TraceText::formatSummary(const LabModel& model, const sim::MessageTrace&
     };
     if (const auto refuted = has(TraceAnnotation::Kind::Refutes);
         refuted != digest.annotations.end()) {
-        return tr("%1 is suspected and refutes it with incarnation %2.")
+        return tr("%1 was suspected and refuted the suspicion with incarnation %2.")
             .arg(subject)
             .arg(refuted->number);
     }
     if (digest.probe) {
-        return tr("%1 probes %2: no answer by any road in %3.")
+        return tr("%1 probed %2 and received no ack on any path within %3.")
             .arg(model.nodeName(digest.probe->prober), subject,
                  TimeText::formatDuration(digest.probe->to - digest.probe->from));
     }
     if (suspecters > 0 && maximum->suspect == 0) {
-        return tr("%n node(s) hold %1 for dead here.", nullptr, suspecters).arg(subject);
+        return tr("%n node(s) report %1 as dead in this time range.", nullptr, suspecters)
+            .arg(subject);
     }
     if (suspecters > 0) {
-        return tr("Up to %n node(s) doubt %1 here.", nullptr, suspecters).arg(subject);
+        return tr("Up to %n node(s) suspect %1 in this time range.", nullptr, suspecters)
+            .arg(subject);
     }
-    return tr("Nobody doubts %1 here.").arg(subject);
+    return tr("No node suspects %1 in this time range.").arg(subject);
 }
 
 }  // namespace swimscope::gui

@@ -14,10 +14,10 @@ class TraceText {
     Q_DECLARE_TR_FUNCTIONS(TraceText)
 
 public:
-    /// Formats a note, such as "ping 88, lost", "suspects n-07" or "refutes, incarnation 2".
+    /// Formats a note, such as "ping 88 (lost)", "suspects n-07" or "refutes (incarnation 2)".
     static QString formatNote(const LabModel& model, const sim::MessageTrace& trace,
                               const TraceAnnotation& note);
-    /// Formats a message for the event list, for example "n-12 → n-07, ping 88, lost".
+    /// Formats a message for the event list, for example "n-12 → n-07, ping 88 (lost)".
     static QString formatStep(const LabModel& model, const sim::TraceMessage& message);
     /// Describes the state that a message reports for `subject`. Returns an empty string if it
     /// reports none.

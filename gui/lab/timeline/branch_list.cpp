@@ -138,7 +138,7 @@ QString BranchList::displayName(const sim::LabBranch& branch) {
     const QString done =
         action ? FaultFormatter::formatAction(m_model, *action) : parts.captured(2);
     return parts.captured(1).isEmpty() ? tr("%1 at %2 s").arg(done, parts.captured(3))
-                                       : tr("without: %1 at %2 s").arg(done, parts.captured(3));
+                                       : tr("Undone: %1 at %2 s").arg(done, parts.captured(3));
 }
 
 QTreeWidgetItem* BranchList::addItem(const sim::LabBranch& branch) {
@@ -177,7 +177,7 @@ void BranchList::rebuild() {
         item->setFont(Name, bold);
         item->setIcon(Name, icon(QStringLiteral("check"), IconTone::Accent));
         item->setData(Name, Qt::AccessibleTextRole,
-                      tr("%1, the present one").arg(item->text(Name)));
+                      tr("%1 (current branch)").arg(item->text(Name)));
         m_tree->setCurrentItem(item);
     }
     m_tree->expandAll();
@@ -201,13 +201,13 @@ void BranchList::rename(QTreeWidgetItem* item, int column) {
 void BranchList::retranslate() {
     setAccessibleName(tr("Branches"));
     m_tree->setAccessibleName(tr("Branches"));
-    m_tree->setHeaderLabels({tr("Branch"), tr("Begins at"), tr("Known to"), tr("What was done")});
+    m_tree->setHeaderLabels({tr("Branch"), tr("Start"), tr("End"), tr("Actions")});
     QHeaderView* head = m_tree->header();
     head->setStretchLastSection(true);
     head->resizeSection(Name, scaled(190));
     head->resizeSection(Fork, scaled(90));
     head->resizeSection(End, scaled(90));
-    m_hint->setText(tr("A click goes to a branch, F2 renames it."));
+    m_hint->setText(tr("Click a branch to switch to it. Press F2 to rename it."));
     if (isVisible()) {
         rebuild();
     }

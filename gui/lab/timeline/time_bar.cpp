@@ -62,7 +62,7 @@ void TimeBar::makePlaybackControls() {
     m_back = makeIconButton(this, QStringLiteral("labStepBack"), QStringLiteral("step-back"));
     m_run = makeButton(this, QStringLiteral("labRun"), "primary", QStringLiteral("run"));
     m_run->setFixedWidth(scaled(40));
-    m_forward = makeIconButton(this, QStringLiteral("labStepForth"), QStringLiteral("step"));
+    m_forward = makeIconButton(this, QStringLiteral("labStepForward"), QStringLiteral("step"));
     m_unit = new QComboBox(this);
     m_unit->setObjectName(QStringLiteral("labStepUnit"));
     for (const auto each : {TimeRequests::Unit::Event, TimeRequests::Unit::ProbePeriod,
@@ -108,7 +108,7 @@ void TimeBar::makeClock() {
 }
 
 void TimeBar::makeSpeedControls() {
-    m_speedLabel = makeLabel(this, QStringLiteral("labSpeedWord"), TypeRole::Body, "secondary");
+    m_speedLabel = makeLabel(this, QStringLiteral("labSpeedCaption"), TypeRole::Body, "secondary");
     m_speed = new QComboBox(this);
     m_speed->setObjectName(QStringLiteral("labSpeed"));
     m_speedLabel->setBuddy(m_speed);
@@ -212,8 +212,8 @@ void TimeBar::showSpeed() {
                                                         : std::round(*frame.achievedSpeed));
     const bool isWide = width() >= scaled(kMinWidthForLabels);
     m_actualSpeed->setText(
-        isWide ? tr("of %1, %2 reached").arg(TimeText::formatSpeed(frame.speed), actual) : actual);
-    m_actualSpeed->setToolTip(tr("This machine makes %2 of the %1 that were asked for.")
+        isWide ? tr("actual: %2 of %1").arg(TimeText::formatSpeed(frame.speed), actual) : actual);
+    m_actualSpeed->setToolTip(tr("This host can run the simulation at only %2 (requested: %1).")
                                   .arg(TimeText::formatSpeed(frame.speed), actual));
     m_actualSpeed->show();
 }
@@ -246,26 +246,27 @@ QString TimeBar::lastActionText() const {
 void TimeBar::updateEnabledState() {
     const sim::LabFrame& frame = m_model.frame();
     const QString live =
-        frame.live ? tr("These are real sockets in wall time: nothing can be stopped, stepped, "
-                        "taken back or undone.")
-                   : QString();
+        frame.live
+            ? tr("A live lab runs in real time. Pause, step, rewind and undo are not available.")
+            : QString();
     const auto tip = [&live](const QString& usual) { return live.isEmpty() ? usual : live; };
     const bool available = !frame.live && m_model.hasNodes() && !m_model.hasEnded();
     setEnabledWithTip(*m_back, available && frame.steps > 0, tip(tr("Step back")));
     setEnabledWithTip(*m_run, available,
                       tip(frame.running ? tr("Pause (Space)") : tr("Run (Space)")));
-    setEnabledWithTip(*m_forward, available, tip(tr("Step")));
-    setEnabledWithTip(*m_unit, available, tip(tr("What one step is")));
-    setEnabledWithTip(*m_speed, available, tip(tr("Virtual seconds per second")));
-    setEnabledWithTip(*m_branches, available, tip(tr("Every way this run has been made to go")));
+    setEnabledWithTip(*m_forward, available, tip(tr("Step forward")));
+    setEnabledWithTip(*m_unit, available, tip(tr("Step size")));
+    setEnabledWithTip(*m_speed, available,
+                      tip(tr("Simulation speed (virtual seconds per real second)")));
+    setEnabledWithTip(*m_branches, available, tip(tr("Show the branches of this run")));
     const QString action = lastActionText();
     setEnabledWithTip(
         *m_undo, available && frame.canUndo,
-        tip(action.isEmpty() || !frame.canUndo ? tr("Undo (Ctrl+Z): nothing has been done by hand")
+        tip(action.isEmpty() || !frame.canUndo ? tr("Nothing to undo (Ctrl+Z)")
                                                : tr("Undo \"%1\" (Ctrl+Z)").arg(action)));
-    setEnabledWithTip(*m_redo, available && frame.canRedo,
-                      tip(frame.canRedo ? tr("Redo (Ctrl+Shift+Z)")
-                                        : tr("Redo (Ctrl+Shift+Z): nothing has been undone")));
+    setEnabledWithTip(
+        *m_redo, available && frame.canRedo,
+        tip(frame.canRedo ? tr("Redo (Ctrl+Shift+Z)") : tr("Nothing to redo (Ctrl+Shift+Z)")));
     m_slider->setEnabled(available);
     m_slider->setToolTip(live);
 }
@@ -288,18 +289,18 @@ void TimeBar::resizeEvent(QResizeEvent* event) {
 }
 
 void TimeBar::retranslate() {
-    setAccessibleName(tr("Time bar"));
+    setAccessibleName(tr("Playback controls"));
     m_back->setAccessibleName(tr("Step back"));
     m_run->setAccessibleName(tr("Run or pause"));
-    m_forward->setAccessibleName(tr("Step"));
-    m_unit->setAccessibleName(tr("What one step is"));
-    const std::array units{tr("event"), tr("probe period"), tr("gossip tick")};
+    m_forward->setAccessibleName(tr("Step forward"));
+    m_unit->setAccessibleName(tr("Step size"));
+    const std::array units{tr("Event"), tr("Probe interval"), tr("Gossip interval")};
     for (std::size_t i = 0; i < units.size(); ++i) {
         m_unit->setItemText(static_cast<int>(i), units[i]);
     }
-    m_progress->setAccessibleName(tr("Going to another time"));
-    m_cancel->setAccessibleName(tr("Stay here"));
-    m_cancel->setToolTip(tr("Stay here"));
+    m_progress->setAccessibleName(tr("Seek progress"));
+    m_cancel->setAccessibleName(tr("Cancel seek"));
+    m_cancel->setToolTip(tr("Cancel seek"));
     m_speedLabel->setText(tr("Speed"));
     m_speed->setAccessibleName(tr("Speed"));
     for (int row = 0; row < m_speed->count(); ++row) {

@@ -312,10 +312,10 @@ void TimeSlider::keyPressEvent(QKeyEvent* event) {
 }
 
 void TimeSlider::updateAccessibleText() {
-    setAccessibleName(tr("Time"));
+    setAccessibleName(tr("Timeline"));
     setAccessibleDescription(
-        tr("Left and right step, Page Up and Page Down go by a probe period, Home and End to the "
-           "ends of what is known, Space runs and pauses"));
+        tr("Press Left or Right to step, Page Up or Page Down to move by one probe interval, Home "
+           "or End to go to the start or end of the simulated range, and Space to run or pause."));
     update();
 }
 

@@ -32,32 +32,32 @@ QString TimeText::formatMark(const LabModel& model, const sim::Mark& mark) {
     const QString observer = model.nodeName(mark.observer);
     switch (mark.kind) {
         case sim::MarkKind::Started:
-            return tr("%1 starts").arg(host);
+            return tr("%1 started").arg(host);
         case sim::MarkKind::Killed:
-            return tr("%1 is killed").arg(host);
+            return tr("%1 killed").arg(host);
         case sim::MarkKind::Leaving:
-            return tr("%1 is told to leave").arg(host);
+            return tr("graceful leave of %1").arg(host);
         case sim::MarkKind::OtherFault:
             if (QString done = FaultFormatter::formatActionsAt(model, mark.at); !done.isEmpty()) {
                 return done;
             }
-            return host.isEmpty() ? tr("the network changes")
-                                  : tr("something is done to %1").arg(host);
+            return host.isEmpty() ? tr("network conditions changed")
+                                  : tr("action applied to %1").arg(host);
         case sim::MarkKind::Suspected:
-            return tr("%1 is suspected, first by %2").arg(host, observer);
+            return tr("%1 first suspected by %2").arg(host, observer);
         case sim::MarkKind::Refuted:
-            return tr("the suspicion of %1 is taken back, first by %2").arg(host, observer);
+            return tr("suspicion of %1 first cleared by %2").arg(host, observer);
         case sim::MarkKind::Died:
-            return tr("%1 is declared dead, first by %2").arg(host, observer);
+            return tr("%1 first declared dead by %2").arg(host, observer);
         case sim::MarkKind::Left:
-            return tr("%1 left, as %2 learns first").arg(host, observer);
+            return tr("%1 first marked as left by %2").arg(host, observer);
         case sim::MarkKind::Message:
             break;
     }
     if (QString done = FaultFormatter::formatActionsAt(model, mark.at); !done.isEmpty()) {
         return done;
     }
-    return tr("a message is dropped or delayed by hand");
+    return tr("message dropped or delayed manually");
 }
 
 }  // namespace swimscope::gui

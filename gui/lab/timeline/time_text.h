@@ -25,7 +25,7 @@ public:
     static QString formatPreciseDuration(base::Duration duration);
     /// Formats a playback speed, for example "0.5×".
     static QString formatSpeed(double factor);
-    /// Describes a timeline mark, for example "n-07 is suspected, first by n-12".
+    /// Describes a timeline mark, for example "n-07 first suspected by n-12".
     static QString formatMark(const LabModel& model, const sim::Mark& mark);
 };
 

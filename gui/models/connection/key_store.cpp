@@ -107,9 +107,9 @@ void KeyStore::remove(const QString& profile) {
 QString KeyStore::warning() const {
     switch (m_status) {
         case Status::NoService:
-            return tr("No system keyring - key kept until you quit");
+            return tr("No system keyring is available. The key is kept in memory until you quit.");
         case Status::Denied:
-            return tr("The system keyring refused - key kept until you quit");
+            return tr("Keyring access was denied. The key is kept in memory until you quit.");
         case Status::Ok:
         case Status::NotFound:
             break;

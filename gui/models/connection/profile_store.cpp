@@ -73,8 +73,7 @@ public:
     }
     bool expect(bool valid, const char* field) {
         if (!valid && m_error.isEmpty()) {
-            m_error = ProfileStore::tr("“%1” does not hold what a profile has there")
-                          .arg(QLatin1String(field));
+            m_error = ProfileStore::tr("invalid value for field “%1”").arg(QLatin1String(field));
         }
         return valid;
     }
@@ -94,14 +93,13 @@ QString readAll(const QString& path, QByteArray& text) {
     // Limit the read instead of checking the size, because a device file has no size and may be
     // endless.
     text = file.read(kMaxFileBytes + 1);
-    return text.size() > kMaxFileBytes ? ProfileStore::tr("it is too large for a profile")
-                                       : QString();
+    return text.size() > kMaxFileBytes ? ProfileStore::tr("file is too large") : QString();
 }
 
 QString writeAll(const QString& path, const QByteArray& text) {
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly) || file.write(text) != text.size() || !file.commit()) {
-        return ProfileStore::tr("%1 cannot be written: %2").arg(path, file.errorString());
+        return ProfileStore::tr("Cannot write %1: %2").arg(path, file.errorString());
     }
     return {};
 }
@@ -114,7 +112,7 @@ bool sameName(const QString& a, const QString& b) {
 
 ClusterProfile makeDefaultProfile() {
     ClusterProfile cluster;
-    cluster.settings.mode = AccessMode::ObserveTcp;
+    cluster.settings.mode = AccessMode::Observe;
     return cluster;
 }
 
@@ -134,9 +132,9 @@ QByteArray profileToJson(const ClusterProfile& profile) {
     const QJsonObject object{
         {"swimscopeProfile", kFormat},
         {"name", profile.name},
-        {"colour", profile.color},
+        {"color", profile.color},
         {"production", profile.production},
-        {"contact", QLatin1String(events::accessModeName(s.mode))},
+        {"mode", QLatin1String(events::accessModeName(s.mode))},
         {"seeds", QJsonArray::fromStringList(s.seeds)},
         {"nodeName", s.name},
         {"bind", s.bind},
@@ -144,7 +142,7 @@ QByteArray profileToJson(const ClusterProfile& profile) {
         {"label", s.label},
         {"encrypted", s.encrypted || !s.keys.isEmpty()},
         {"timing", s.timing},
-        {"dialect", s.app},
+        {"app", s.app},
         {"tags", tags},
         {"metadata", s.meta},
     };
@@ -156,28 +154,30 @@ ClusterProfile profileFromJson(const QByteArray& text, QString& error) {
     QJsonParseError parsed{};
     const QJsonDocument document = QJsonDocument::fromJson(text, &parsed);
     if (parsed.error != QJsonParseError::NoError) {
-        error = ProfileStore::tr("it is not JSON (%1)").arg(parsed.errorString());
+        error = ProfileStore::tr("invalid JSON (%1)").arg(parsed.errorString());
         return {};
     }
     const QJsonValue format = document.object().value(QLatin1String("swimscopeProfile"));
     if (!format.isDouble()) {
-        error = ProfileStore::tr("it is JSON, but no profile of Swimscope");
+        error = ProfileStore::tr("not a Swimscope profile");
         return {};
     }
     if (format.toInt() != kFormat) {
-        error = ProfileStore::tr("a newer Swimscope has written it");
+        error = ProfileStore::tr("created by a newer version of Swimscope");
         return {};
     }
     ProfileReader read(document.object(), error);
     ClusterProfile profile;
     profile.name = read.text("name").simplified().left(kMaxNameChars);
     read.expect(!profile.name.isEmpty(), "name");
-    profile.color = read.text("colour");
-    read.expect(profile.color.isEmpty() || QColor::isValidColorName(profile.color), "colour");
+    profile.color = read.text("color");
+    read.expect(profile.color.isEmpty() || QColor::isValidColorName(profile.color), "color");
     profile.production = read.flag("production");
     ConnectionSettings& s = profile.settings;
-    const QStringList modes{QStringLiteral("peek"), QStringLiteral("tap"), QStringLiteral("join")};
-    s.mode = static_cast<AccessMode>(modes.indexOf(read.oneOf("contact", modes)));
+    const QStringList modes{QStringLiteral("observe"), QStringLiteral("observe-tcp"),
+                            QStringLiteral("join")};
+    s.mode = events::parseAccessMode(read.oneOf("mode", modes).toStdString())
+                 .value_or(AccessMode::Observe);
     s.seeds = read.list("seeds");
     s.name = read.text("nodeName");
     s.bind = read.text("bind");
@@ -186,8 +186,8 @@ ClusterProfile profileFromJson(const QByteArray& text, QString& error) {
     s.encrypted = read.flag("encrypted");
     s.timing = read.oneOf("timing",
                           {QStringLiteral("lan"), QStringLiteral("wan"), QStringLiteral("local")});
-    s.app = read.oneOf("dialect", {QStringLiteral("auto"), QStringLiteral("plain"),
-                                   QStringLiteral("serf"), QStringLiteral("alertmanager")});
+    s.app = read.oneOf("app", {QStringLiteral("auto"), QStringLiteral("plain"),
+                               QStringLiteral("serf"), QStringLiteral("alertmanager")});
     s.tags = read.map("tags");
     s.meta = read.text("metadata");
     return profile;
@@ -203,7 +203,7 @@ QString ProfileStore::defaultDirectory() {
 }
 
 QString ProfileStore::pendingLeaveDirectory() {
-    return QFileInfo(QSettings().fileName()).dir().filePath(QStringLiteral("unheard"));
+    return QFileInfo(QSettings().fileName()).dir().filePath(QStringLiteral("pending-leaves"));
 }
 
 const ClusterProfile* ProfileStore::find(const QString& id) const {
@@ -223,7 +223,7 @@ void ProfileStore::reload() {
         QString error = readAll(file.filePath(), text);
         ClusterProfile profile = error.isEmpty() ? profileFromJson(text, error) : ClusterProfile{};
         if (!error.isEmpty()) {
-            m_loadErrors << tr("The profile %1 cannot be read: %2. The file is left as it is.")
+            m_loadErrors << tr("Cannot load profile %1: %2. The file was not modified.")
                                 .arg(file.fileName(), error);
             continue;
         }
@@ -240,18 +240,18 @@ void ProfileStore::reload() {
 QString ProfileStore::save(ClusterProfile& profile) {
     profile.name = profile.name.simplified().left(kMaxNameChars);
     if (profile.name.isEmpty()) {
-        return tr("A profile needs a name");
+        return tr("Enter a profile name");
     }
     for (const ClusterProfile& other : m_profiles) {
         if (other.id != profile.id && sameName(other.name, profile.name)) {
-            return tr("Another profile is called %1").arg(other.name);
+            return tr("A profile named “%1” already exists").arg(other.name);
         }
     }
     if (profile.id.isEmpty() && m_profiles.size() >= kMaxProfiles) {
-        return tr("There are %1 profiles already").arg(m_profiles.size());
+        return tr("Cannot save more than %1 profiles").arg(m_profiles.size());
     }
     if (!QDir().mkpath(m_directory)) {
-        return tr("The directory %1 cannot be made").arg(m_directory);
+        return tr("Cannot create directory %1").arg(m_directory);
     }
     const bool isNew = profile.id.isEmpty();
     if (isNew) {
@@ -273,7 +273,7 @@ QString ProfileStore::save(ClusterProfile& profile) {
 QString ProfileStore::rename(const QString& id, const QString& name) {
     const ClusterProfile* found = find(id);
     if (!found) {
-        return tr("There is no such profile");
+        return tr("Profile not found");
     }
     ClusterProfile profile = *found;
     profile.name = name;
@@ -283,7 +283,7 @@ QString ProfileStore::rename(const QString& id, const QString& name) {
 QString ProfileStore::copy(const QString& id, QString& newId) {
     const ClusterProfile* found = find(id);
     if (!found) {
-        return tr("There is no such profile");
+        return tr("Profile not found");
     }
     ClusterProfile profile = *found;
     profile.id.clear();
@@ -295,11 +295,11 @@ QString ProfileStore::copy(const QString& id, QString& newId) {
 
 QString ProfileStore::remove(const QString& id) {
     if (!find(id)) {
-        return tr("There is no such profile");
+        return tr("Profile not found");
     }
     QFile file(profilePath(id));
     if (!file.remove()) {
-        return tr("%1 cannot be deleted: %2").arg(file.fileName(), file.errorString());
+        return tr("Cannot delete %1: %2").arg(file.fileName(), file.errorString());
     }
     QFile::remove(stateFile(id));
     reload();
@@ -311,7 +311,7 @@ QString ProfileStore::importFile(const QString& path, QString& newId) {
     QString error = readAll(path, text);
     ClusterProfile profile = error.isEmpty() ? profileFromJson(text, error) : ClusterProfile{};
     if (!error.isEmpty()) {
-        return tr("%1 cannot be imported: %2").arg(QFileInfo(path).fileName(), error);
+        return tr("Cannot import %1: %2").arg(QFileInfo(path).fileName(), error);
     }
     profile.name = makeUniqueName(profile.name);
     error = save(profile);
@@ -321,7 +321,7 @@ QString ProfileStore::importFile(const QString& path, QString& newId) {
 
 QString ProfileStore::exportFile(const QString& id, const QString& path) const {
     const ClusterProfile* profile = find(id);
-    return profile ? writeAll(path, profileToJson(*profile)) : tr("There is no such profile");
+    return profile ? writeAll(path, profileToJson(*profile)) : tr("Profile not found");
 }
 
 QString ProfileStore::profilePath(const QString& id) const {
@@ -360,7 +360,7 @@ void migrateLastConnection(ProfileStore& store) {
     ConnectionSettings& s = profile.settings;
     // Start in Observe mode even if the old connection used Join mode, because joining must be an
     // explicit choice.
-    s.mode = AccessMode::ObserveTcp;
+    s.mode = AccessMode::Observe;
     s.seeds = seeds;
     s.name = settings.value(QStringLiteral("connection/name")).toString();
     s.label = settings.value(QStringLiteral("connection/label")).toString();

@@ -145,9 +145,9 @@ QString formatTimeAgo(qint64 time, qint64 now) {
 QString accessModeLabel(AccessMode mode) {
     switch (mode) {
         case AccessMode::ObserveTcp:
-            return RecentClusters::tr("Peek");
+            return RecentClusters::tr("Observe (TCP only)");
         case AccessMode::Observe:
-            return RecentClusters::tr("Tap");
+            return RecentClusters::tr("Observe");
         case AccessMode::Join:
             break;
     }

@@ -381,14 +381,14 @@ ExportTable ConnectivityModel::exportRows(const QList<int>& from) const {
              return tested ? QVariant(isReachable(pair.link)) : QVariant();
          }},
         {"rttMs", [time](const Pair& pair) { return time(pair.link.rttMs); }},
-        {"delivers",
+        {"oneWayDelivered",
          [](const Pair& pair) {
              return pair.link.delivers ? QVariant(*pair.link.delivers) : QVariant();
          }},
         {"probeTimeoutMs", [time](const Pair& pair) { return time(pair.link.probeTimeoutMs); }},
         {"at", [](const Pair& pair) { return exportTime(pair.link.at); }},
     };
-    return makeExportTable(QStringLiteral("links"), fields, std::move(pairs));
+    return makeExportTable(QStringLiteral("connectivity"), fields, std::move(pairs));
 }
 
 }  // namespace swimscope::gui

@@ -56,7 +56,7 @@ QStringList valueCandidates(const QString& field, const FilterVocabulary& vocabu
     if (field == QLatin1String("agree")) {
         return NodeFilter::agreementKeywords();
     }
-    if (field == QLatin1String("name") || field == QLatin1String("accuser")) {
+    if (field == QLatin1String("name") || field == QLatin1String("suspectedby")) {
         return vocabulary.names;
     }
     if (field == QLatin1String("zone")) {

@@ -81,7 +81,7 @@ private:
         token.value = readValue();
         if (m_error.isEmpty() && token.value.isEmpty() && !token.comparison.isEmpty()) {
             m_error =
-                FilterText::tr("A value is missing after %1%2").arg(token.field, token.comparison);
+                FilterText::tr("Expected a value after “%1%2”").arg(token.field, token.comparison);
         }
         m_tokens.push_back(std::move(token));
     }
@@ -110,7 +110,7 @@ private:
     QString readQuoted() {
         const qsizetype end = m_text.indexOf(QLatin1Char('"'), m_pos + 1);
         if (end < 0) {
-            m_error = FilterText::tr("A quotation mark is not closed");
+            m_error = FilterText::tr("Missing closing quotation mark");
             m_pos = m_text.size();
             return {};
         }

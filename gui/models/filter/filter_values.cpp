@@ -28,7 +28,7 @@ std::optional<double> parseDurationMs(const QString& text) {
 }  // namespace
 
 std::optional<double> parseFilterNumber(const FilterToken& token) {
-    if (token.field == QLatin1String("heard")) {
+    if (token.field == QLatin1String("lastseen")) {
         return parseDurationMs(token.value);
     }
     QString number = token.value;

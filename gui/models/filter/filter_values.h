@@ -10,7 +10,7 @@ namespace swimscope::gui {
 /// suffix (ms, s, m, h, d) and yields milliseconds. The `agree` field accepts a trailing %.
 std::optional<double> parseFilterNumber(const FilterToken& token);
 
-/// Drops a colon that precedes a comparison operator, so "heard:>10s" becomes "heard>10s".
+/// Drops a colon that precedes a comparison operator, so "rtt:>50" becomes "rtt>50".
 FilterToken normalizeComparison(FilterToken token);
 
 }  // namespace swimscope::gui

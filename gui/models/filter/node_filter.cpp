@@ -100,7 +100,7 @@ const std::array<NumberField, 6>& numberFields() {
          '>', "inc>50"},
         {"agree", [](const NodeRecord& r, qint64) { return r.agreementPercent(); }, '<',
          "agree<100"},
-        {"heard", &timeSinceLastSeen, '>', "heard>10s"},
+        {"lastseen", &timeSinceLastSeen, '>', "lastseen>10s"},
         {"flaps", &flaps, '>', "flaps>2"},
     }};
     return fields;
@@ -125,7 +125,7 @@ public:
     Predicate run() {
         Predicate all = parseOr(0);
         if (m_error.isEmpty() && m_pos < m_tokens.size()) {
-            m_error = FilterText::tr("A closing bracket has no opening one");
+            m_error = FilterText::tr("Unmatched closing parenthesis");
         }
         return all;
     }
@@ -164,11 +164,12 @@ private:
 
     Predicate parseUnary(int depth) {
         if (depth > kMaxDepth) {
-            return fail(FilterText::tr("Too many brackets or signs inside each other"));
+            return fail(FilterText::tr("The filter expression is nested too deeply"));
         }
         if (m_pos >= m_tokens.size() || nextIs(FilterToken::Kind::Or) ||
             nextIs(FilterToken::Kind::Close)) {
-            return failIncomplete(FilterText::tr("A term is missing before or after a sign"));
+            return failIncomplete(
+                FilterText::tr("Expected a condition before or after the operator"));
         }
         const FilterToken token = m_tokens[m_pos++];
         if (token.kind == FilterToken::Kind::Not) {
@@ -179,7 +180,7 @@ private:
         if (token.kind == FilterToken::Kind::Open) {
             Predicate inner = parseOr(depth + 1);
             if (m_error.isEmpty() && !nextIs(FilterToken::Kind::Close)) {
-                return failIncomplete(FilterText::tr("A bracket is not closed"));
+                return failIncomplete(FilterText::tr("Missing closing parenthesis"));
             }
             ++m_pos;
             return inner;
@@ -202,7 +203,7 @@ private:
             tag.field = QStringLiteral("tag.zone");
             return parseTag(tag);
         }
-        if (token.field == QLatin1String("accuser")) {
+        if (token.field == QLatin1String("suspectedby")) {
             return parseSuspectedBy(token);
         }
         if (token.field == QLatin1String("agree") && !parseAgreement(token).isEmpty()) {
@@ -210,7 +211,7 @@ private:
         }
         for (const NumberField& field : numberFields()) {
             if (token.field == QLatin1String(field.name)) {
-                m_timeDependent = m_timeDependent || token.field == QLatin1String("heard");
+                m_timeDependent = m_timeDependent || token.field == QLatin1String("lastseen");
                 return parseNumber(normalizeComparison(token), field);
             }
         }
@@ -219,7 +220,7 @@ private:
                 return requireValid(token, makeTextTerm(token, field.read));
             }
         }
-        return fail(FilterText::tr("“%1” is no field; there are %2")
+        return fail(FilterText::tr("Unknown field “%1”. Valid fields: %2")
                         .arg(token.field, NodeFilter::fields().join(QStringLiteral(", "))));
     }
 
@@ -235,7 +236,7 @@ private:
             }
         }
         const QString message =
-            FilterText::tr("“%1” is no state; there are %2")
+            FilterText::tr("Unknown state “%1”. Valid states: %2")
                 .arg(token.value, NodeFilter::states().join(QStringLiteral(", ")));
         const QStringList states = NodeFilter::states();
         const bool isPrefix = std::any_of(states.begin(), states.end(), [&](const QString& state) {
@@ -260,9 +261,10 @@ private:
     Predicate parseNumber(const FilterToken& token, const NumberField& field) {
         const std::optional<double> value = parseFilterNumber(token);
         if (!value) {
-            const QString message = token.field == QLatin1String("heard")
-                                        ? FilterText::tr("%1 needs a time, such as %2")
-                                        : FilterText::tr("%1 needs a number, such as %2");
+            const QString message =
+                token.field == QLatin1String("lastseen")
+                    ? FilterText::tr("Invalid value for “%1”: expected a duration (example: %2)")
+                    : FilterText::tr("Invalid value for “%1”: expected a number (example: %2)");
             const QString error = message.arg(token.field, QLatin1String(field.example));
             return isIncompleteValue(token) ? failIncomplete(error) : fail(error);
         }
@@ -280,7 +282,7 @@ private:
                 }));
     }
 
-    /// Returns "all" or "split", or an empty string if the value is not one of these keywords.
+    /// Returns "all" or "partial", or an empty string if the value is not one of these keywords.
     static QString parseAgreement(const FilterToken& token) {
         const bool isEquality =
             token.comparison == QLatin1String(":") || token.comparison == QLatin1String("=");
@@ -290,8 +292,8 @@ private:
     }
 
     static Predicate makeAgreementTerm(const QString& keyword) {
-        return [split = keyword == QLatin1String("split")](const NodeRecord& record, qint64) {
-            return record.observerCount() > 0 && record.hasDisagreement() == split;
+        return [partial = keyword == QLatin1String("partial")](const NodeRecord& record, qint64) {
+            return record.observerCount() > 0 && record.hasDisagreement() == partial;
         };
     }
 
@@ -314,7 +316,7 @@ private:
 
     Predicate requireValid(const FilterToken& token, const Predicate& predicate) {
         return predicate ? predicate
-                         : fail(FilterText::tr("%1 cannot be compared with %2")
+                         : fail(FilterText::tr("Field “%1” does not support the “%2” operator")
                                     .arg(token.field, token.comparison));
     }
 
@@ -347,7 +349,7 @@ QString errorOrHint(const FilterTokens& tokenized, const QString& text) {
     const bool expectsState = normalized.endsWith(QLatin1String("state:")) ||
                               normalized.endsWith(QLatin1String("state="));
     return tokenized.incomplete && expectsState
-               ? FilterText::tr("The state is one of %1")
+               ? FilterText::tr("Valid states: %1")
                      .arg(NodeFilter::states().join(QStringLiteral(", ")))
                : tokenized.error;
 }
@@ -379,7 +381,7 @@ QString NodeFilter::defaultComparison(const QString& field) {
 }
 
 QStringList NodeFilter::agreementKeywords() {
-    return {QStringLiteral("all"), QStringLiteral("split")};
+    return {QStringLiteral("all"), QStringLiteral("partial")};
 }
 
 QStringList NodeFilter::states() {
@@ -398,7 +400,7 @@ QStringList NodeFilter::fields() {
     for (const NumberField& field : numberFields()) {
         names.append(QLatin1String(field.name));
     }
-    names << QStringLiteral("accuser") << QStringLiteral("zone") << QStringLiteral("tag.NAME");
+    names << QStringLiteral("suspectedby") << QStringLiteral("zone") << QStringLiteral("tag.NAME");
     return names;
 }
 

@@ -10,12 +10,14 @@ namespace swimscope::gui {
 
 /// Filter expression for the node table. Adjacent terms are ANDed, `|` is OR, `!` negates the next
 /// term, and parentheses group terms:
-///   state:suspect   name~web   tag.role:db   rtt>50   loss>=1   inc:3   "free text"\n  agree<100
-///   agree:all   agree:split   accuser:web-1   heard>10s\n`:` and `=` test for equality, ignoring
-///   case, and `~` matches a substring. `<`, `>`, `<=` and `>=` take a number and may follow a
-///   colon. `agree` is a percentage of observers, `all` or `split`. `heard` is a duration in
-///   seconds or with a suffix (ms, s, m, h, d). Free text is matched against the name, address,
-///   status, tags and metadata.
+///
+///   state:suspect   name~web   tag.role:db   rtt>50   loss>=1   inc:3   "free text"
+///   agree<100   agree:all   agree:partial   suspectedby:web-1   lastseen>10s
+///
+/// `:` and `=` test for equality, ignoring case, and `~` matches a substring. `<`, `>`, `<=` and
+/// `>=` take a number and may follow a colon. `agree` is a percentage of observers, `all` or
+/// `partial`. `lastseen` is a duration in seconds or with a suffix (ms, s, m, h, d). Free text is
+/// matched against the name, address, status, tags and metadata.
 class NodeFilter {
 public:
     struct Parsed;

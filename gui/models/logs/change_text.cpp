@@ -28,7 +28,7 @@ QString ChangeText::kindLabel(ChangeKind kind) {
         case ChangeKind::Died:
             return tr("dead");
         case ChangeKind::Returned:
-            return tr("return");
+            return tr("recovered");
         case ChangeKind::Left:
             return tr("leave");
         case ChangeKind::Disputed:
@@ -38,17 +38,17 @@ QString ChangeText::kindLabel(ChangeKind kind) {
         case ChangeKind::TagsChanged:
             return tr("update");
         case ChangeKind::Moved:
-            return tr("move");
+            return tr("moved");
         case ChangeKind::Restarted:
             return tr("restart");
         case ChangeKind::FindingBegan:
             return tr("finding");
         case ChangeKind::FindingEnded:
-            return tr("over");
+            return tr("resolved");
         case ChangeKind::ConnectionLost:
-            return tr("blind");
+            return tr("offline");
         case ChangeKind::ConnectionRestored:
-            return tr("sees again");
+            return tr("reconnected");
     }
     return {};
 }
@@ -103,7 +103,7 @@ EventLine makeChangeLine(const events::EventRecord& report, const diagnosis::Cha
     line.kind = ChangeText::kindLabel(change.kind);
     line.node = affectedNodes(change).join(QStringLiteral(", "));
     line.detail = capitalizedText(change.text);
-    line.source = ChangeText::tr("all together", "whose word it is: that of all members");
+    line.source = ChangeText::tr("diagnosis", "event source: derived from all member views");
     line.severity = toLogSeverity(change.severity);
     line.state = resultingState(change.kind);
     line.group = isFinding(change.kind) ? EventLogModel::Findings : EventLogModel::Members;

@@ -49,7 +49,7 @@ void ConsoleModel::add(Kind kind, const QString& text) {
     QString displayText = text;
     if (kind == Input) {
         if (containsSecret(text)) {
-            displayText = tr("(a line with a key, not shown)");
+            displayText = tr("(input hidden because it may contain a key)");
         } else if (!text.trimmed().isEmpty() && (m_history.isEmpty() || m_history.last() != text)) {
             m_history.append(text);
             m_history = m_history.mid(qMax<qsizetype>(0, m_history.size() - kMaxHistory));

@@ -56,11 +56,11 @@ std::vector<ExportField<EventLine>> eventFields(bool simulated) {
          }},
         {"text", [](const EventLine& line) { return line.detail; }},
         {"source", [](const EventLine& line) { return line.source; }},
-        {"times",
+        {"count",
          [](const EventLine& line) {
              return line.repeatCount > 1 ? QVariant(line.repeatCount) : QVariant();
          }},
-        {"last", [](const EventLine& line) { return exportTime(line.lastAt); }},
+        {"lastAt", [](const EventLine& line) { return exportTime(line.lastAt); }},
     };
 }
 
@@ -144,11 +144,11 @@ QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int
         case Time:
             return tr("Time");
         case Kind:
-            return tr("Kind");
+            return tr("Type");
         case Node:
             return tr("Node");
         case Detail:
-            return tr("Detail");
+            return tr("Details");
         case Source:
             return tr("Source");
     }

@@ -83,8 +83,8 @@ public:
     }
     static void setOverflowText(EventLine& setLine) {
         setLine.kind = tr("rejected");
-        setLine.source = tr("many addresses");
-        setLine.detail = tr("Refused for many reasons; there are too many to tell them apart");
+        setLine.source = tr("multiple addresses");
+        setLine.detail = tr("Additional traffic rejected (too many distinct errors to list)");
     }
 
     std::optional<EventLine> build() {
@@ -106,8 +106,8 @@ private:
     }
     bool prependReporter() {
         if (m_line.showReporter && !m_reporter.isEmpty()) {
-            m_line.source =
-                tr("%1, %2", "who tells, and whence it knows").arg(m_reporter, m_line.source);
+            m_line.source = tr("%1, %2", "event source: reporting node, origin of the information")
+                                .arg(m_reporter, m_line.source);
         }
         return true;
     }
@@ -121,27 +121,27 @@ private:
             return false;
         }
         m_line.isMergeable = true;
-        return setLine(tr("unanswered"), displayName(event.name), Log::Warning, text(event.address),
-                       engineText(event.reason));
+        return setLine(tr("poll failed"), displayName(event.name), Log::Warning,
+                       text(event.address), engineText(event.reason));
     }
     bool handle(const poller::GossipReceived& event) {
         if (!event.isFirst) {
             return false;
         }
-        const QString source = tr("heard from %1").arg(displayName(event.sender));
+        const QString source = tr("gossip from %1").arg(displayName(event.sender));
         const QString incarnation = TextFormat::number(event.incarnation);
         switch (event.kind) {
             case poller::GossipKind::Alive:
                 return setLine(tr("join"), displayName(event.node), Log::Info, source,
-                               tr("Said to be alive, incarnation %1").arg(incarnation));
+                               tr("Reported alive (incarnation %1)").arg(incarnation));
             case poller::GossipKind::Suspect:
                 return setLine(tr("suspect"), displayName(event.node), Log::Warning, source,
-                               tr("%1 suspects it at incarnation %2")
+                               tr("Suspected by %1 (incarnation %2)")
                                    .arg(displayName(event.from), incarnation));
             case poller::GossipKind::Dead:
                 return event.from == event.node
                            ? setLine(tr("leave"), displayName(event.node), Log::Info, source,
-                                     tr("Left on its own"))
+                                     tr("Left gracefully"))
                            : setLine(tr("dead"), displayName(event.node), Log::Warning, source,
                                      tr("Declared dead by %1").arg(displayName(event.from)));
             case poller::GossipKind::User:
@@ -158,25 +158,25 @@ private:
     bool handle(const swim::Joined& event) {
         return setMemberLine(
             event.member, tr("join"), Log::Info, localSource(),
-            tr("%1 is alive at %2, incarnation %3")
+            tr("%1 is alive at %2 (incarnation %3)")
                 .arg(displayName(event.member.name()), text(event.member.identity->address()),
                      TextFormat::number(event.member.incarnation)));
     }
     bool handle(const swim::Suspected& event) {
         return setMemberLine(event.member, tr("suspect"), Log::Warning, gossipSource(event.from),
-                             tr("Suspected by %1; declared dead in %2 unless it refutes")
+                             tr("Suspected by %1; will be declared dead in %2 unless refuted")
                                  .arg(displayName(event.from), formatTimeUntil(event.deadline)));
     }
     bool handle(const swim::SuspicionConfirmed& event) {
         return setMemberLine(
             event.member, tr("confirm"), Log::Notice, gossipSource(event.from),
-            tr("%1 suspects it too (confirmation %2); declared dead in %3")
+            tr("Suspicion confirmed by %1 (confirmation %2); times out in %3")
                 .arg(displayName(event.from), TextFormat::number(event.confirmations),
                      formatTimeUntil(event.deadline)));
     }
     bool handle(const swim::Refuted& event) {
         return setMemberLine(event.member, tr("refute"), Log::Notice, localSource(),
-                             tr("Answered the suspicion with incarnation %1")
+                             tr("Refuted the suspicion with incarnation %1")
                                  .arg(TextFormat::number(event.member.incarnation)));
     }
     bool handle(const swim::Died& event) {
@@ -187,76 +187,78 @@ private:
     }
     bool handle(const swim::Left& event) {
         return setMemberLine(event.member, tr("leave"), Log::Info, localSource(),
-                             tr("Left on its own"));
+                             tr("Left gracefully"));
     }
     bool handle(const swim::Updated& event) {
         const auto tags = apps::readTags(event.member.identity->meta());
         const QString metaText =
             tags.empty() ? TextFormat::metadata(event.member.identity->meta(), kEventPreviewChars)
                          : TextFormat::tags(tags);
-        setMemberLine(event.member, tr("update"), Log::Info, localSource(),
-                      metaText.isEmpty() ? tr("Has no metadata any more")
-                                         : tr("Metadata is now: %1").arg(metaText));
+        setMemberLine(
+            event.member, tr("update"), Log::Info, localSource(),
+            metaText.isEmpty() ? tr("Metadata removed") : tr("Metadata updated: %1").arg(metaText));
         m_line.state.reset();
         return true;
     }
     bool handle(const swim::Conflict& event) {
         setMemberLine(event.existing, tr("conflict"), Log::Error, localSource(),
-                      tr("%1 claims this name, which belongs to %2")
+                      tr("Name conflict: claimed by %1 but already in use at %2")
                           .arg(text(event.other), text(event.existing.identity->address())));
         m_line.state.reset();
         return true;
     }
     bool handle(const swim::Reaped& event) {
-        return setLine(tr("forget"), displayName(event.name), Log::Info, localSource(),
-                       tr("Our member has forgotten it"));
+        return setLine(tr("reap"), displayName(event.name), Log::Info, localSource(),
+                       tr("Reaped from the local node's member list"));
     }
     bool handle(const swim::SelfRefuted& event) {
         if (event.incarnation == 0) {
             return setLine(
-                tr("accused"), m_reporter, Log::Error, gossipSource(event.suspectedBy),
+                tr("suspected"), m_reporter, Log::Error, gossipSource(event.suspectedBy),
                 event.suspectedBy.empty()
-                    ? tr("Somebody speaks for us at the highest incarnation there is: what "
-                         "we say of ourselves is not heard")
-                    : tr("%1 accused us at the highest incarnation there is: no refutation "
-                         "is possible")
+                    ? tr("Cannot refute an entry for the local node at the maximum incarnation; "
+                         "peers will ignore the local node's updates")
+                    : tr("Cannot refute: %1 suspected the local node at the maximum incarnation")
                           .arg(displayName(event.suspectedBy)));
         }
         return setLine(
-            tr("accused"), m_reporter, Log::Notice, gossipSource(event.suspectedBy),
+            tr("suspected"), m_reporter, Log::Notice, gossipSource(event.suspectedBy),
             event.suspectedBy.empty()
-                ? tr("We were accused and answered with incarnation %1")
+                ? tr("The local node refuted an incorrect report of its state with incarnation %1")
                       .arg(TextFormat::number(event.incarnation))
-                : tr("%1 accused us; we answered with incarnation %2")
+                : tr("The local node refuted a suspicion from %1 with incarnation %2")
                       .arg(displayName(event.suspectedBy), TextFormat::number(event.incarnation)));
     }
     bool handle(const swim::NameTaken& event) {
         if (event.holder == base::Endpoint{}) {
             return setLine(tr("conflict"), m_reporter, Log::Notice, localSource(),
-                           tr("Our name is ours"));
+                           tr("Name conflict resolved"));
         }
         return setLine(tr("conflict"), m_reporter, Log::Error, localSource(),
-                       tr("Peers still hold our name for %1; they must forget it before we are in")
+                       tr("Peers still list the local node's name at %1. The join cannot complete "
+                          "until that entry is reaped.")
                            .arg(text(event.holder)));
     }
     bool handle(const swim::ProbeFailed& event) {
-        const QString detail = event.nacksExpected == 0
-                                   ? tr("No answer to our probe")
-                                   : tr("No answer to our probe; %1 of %2 helpers reported back")
-                                         .arg(TextFormat::number(event.nacksReceived),
-                                              TextFormat::number(event.nacksExpected));
-        return setLine(tr("probe"), displayName(event.node), Log::Notice, tr("own probe"), detail);
+        const QString detail =
+            event.nacksExpected == 0
+                ? tr("Probe failed: no ack received")
+                : tr("Probe failed: no ack received; %1 of %2 indirect probes returned a nack")
+                      .arg(TextFormat::number(event.nacksReceived),
+                           TextFormat::number(event.nacksExpected));
+        return setLine(tr("probe"), displayName(event.node), Log::Notice, tr("local probe"),
+                       detail);
     }
     bool handle(const swim::UdpBlocked& event) {
-        return setLine(tr("probe"), displayName(event.node), Log::Warning, tr("own probe"),
-                       tr("Answered over TCP only: UDP may be blocked between us"));
+        return setLine(tr("probe"), displayName(event.node), Log::Warning, tr("local probe"),
+                       tr("Responded to the TCP fallback ping only; UDP may be blocked"));
     }
     bool handle(const swim::HealthChanged& event) {
-        return setLine(tr("health"), m_reporter, event.score == 0 ? Log::Info : Log::Notice,
-                       localSource(),
-                       event.score == 0 ? tr("Our health score is 0, healthy")
-                                        : tr("Our health score is %1: probes wait longer")
-                                              .arg(TextFormat::number(event.score)));
+        return setLine(
+            tr("health"), m_reporter, event.score == 0 ? Log::Info : Log::Notice, localSource(),
+            event.score == 0 ? tr("Local health score is 0 (healthy)")
+                             : tr("Local health score is %1 (degraded); probing is slowed")
+                                   .arg(TextFormat::number(event.score)));
     }
     bool handle(const swim::PushPullDone& event) {
         // A push/pull with an empty remote state is only a poll, and can be arbitrarily frequent.
@@ -264,9 +266,9 @@ private:
             return false;
         }
         const QString detail = event.join
-                                   ? tr("Joined through %1, which knows %n node(s)", nullptr,
-                                        static_cast<int>(event.nodes))
-                                   : tr("Exchanged full state with %1, which knows %n node(s)",
+                                   ? tr("Join push/pull with %1 completed (%n node(s) received)",
+                                        nullptr, static_cast<int>(event.nodes))
+                                   : tr("Push/pull with %1 completed (%n node(s) received)",
                                         nullptr, static_cast<int>(event.nodes));
         return setLine(tr("push/pull"), {}, Log::Info, text(event.peer),
                        detail.arg(text(event.peer)));
@@ -278,7 +280,7 @@ private:
     }
     bool handle(const swim::CommandResult& event) {
         return event.final && !event.ok &&
-               setLine(tr("command"), {}, Log::Warning, tr("own command"),
+               setLine(tr("command"), {}, Log::Warning, tr("user"),
                        engineText(event.text.phrase()));
     }
 
@@ -296,8 +298,9 @@ private:
     bool handle(const apps::UserEvent& event) {
         const QString content = tr("%1: %2").arg(
             text(event.name), TextFormat::preview(event.payload, kEventPreviewChars));
-        return setLine(tr("user event"), {}, Log::Info, tr("gossip"),
-                       event.historical ? tr("%1 (from before we came)").arg(content) : content);
+        return setLine(
+            tr("user event"), {}, Log::Info, tr("gossip"),
+            event.historical ? tr("%1 (sent before this session)").arg(content) : content);
     }
     bool handle(const apps::QueryReceived& event) {
         return setLine(tr("query"), displayName(event.from), Log::Info, tr("gossip"),
@@ -306,21 +309,21 @@ private:
     bool handle(const apps::StatusChanged& event) {
         const bool failed = event.status == "failed";
         return setLine(tr("status"), displayName(event.node), failed ? Log::Notice : Log::Info,
-                       tr("Serf"), tr("Serf calls it %1").arg(text(event.status)));
+                       tr("Serf"), tr("Serf status: %1").arg(text(event.status)));
     }
 
     bool handle(const events::SessionStarted& event) {
         return setLine(tr("session"), displayName(event.name), Log::Info, tr("session"),
-                       tr("Started at %1").arg(text(event.address)));
+                       tr("Started on %1").arg(text(event.address)));
     }
     bool handle(const events::SessionNotice& event) {
         return setLine(tr("notice"), {}, toLogSeverity(event.severity), tr("session"),
                        engineText(event.text.phrase()));
     }
     bool handle(const events::MemberListing& event) {
-        return event.lost &&
-               setLine(tr("resync"), {}, Log::Warning, tr("session"),
-                       tr("Reports were lost on the way to the screen; the table was read anew"));
+        return event.lost && setLine(tr("resync"), {}, Log::Warning, tr("session"),
+                                     tr("Some events were dropped before they could be displayed; "
+                                        "the member list was reloaded"));
     }
     bool handle(const events::EndpointDiagnosed& event) {
         if (event.autoFixed) {
@@ -334,23 +337,24 @@ private:
     bool handle(const events::ViewpointChanged& event) {
         if (event.reason == events::ViewpointChanged::Reason::Jump) {
             return setLine(tr("lab"), {}, Log::Info, tr("session"),
-                           tr("The lab stands at %1 s; what is told goes on from here")
+                           tr("Jumped to %1 s; the log continues from this point")
                                .arg(QLocale().toString(
                                    base::toSeconds(m_record.instant.time_since_epoch()), 'f', 3)));
         }
         return setLine(tr("lab"), displayName(event.name), Log::Info, tr("session"),
                        event.name.empty()
-                           ? tr("Everybody tells from here on")
-                           : tr("%1 tells from here on").arg(displayName(event.name)));
+                           ? tr("Now showing events from all nodes")
+                           : tr("Now showing events from %1").arg(displayName(event.name)));
     }
     bool handle(const events::DemoNode& event) {
         return setLine(tr("demo"), displayName(event.name), Log::Info, tr("session"),
-                       event.running ? tr("Started at %1").arg(text(event.address))
-                                     : tr("Stopped without a leave"));
+                       event.running ? tr("Started on %1").arg(text(event.address))
+                                     : tr("Stopped without a graceful leave"));
     }
     bool handle(const events::SessionEnded& event) {
-        return setLine(tr("session"), {}, Log::Info, tr("session"),
-                       event.reason.empty() ? tr("Ended") : engineText(event.reason.phrase()));
+        return setLine(
+            tr("session"), {}, Log::Info, tr("session"),
+            event.reason.empty() ? tr("Session ended") : engineText(event.reason.phrase()));
     }
 
     static Log::Severity toLogSeverity(events::SessionNotice::Severity severity) {
@@ -381,10 +385,10 @@ private:
     }
     QString gossipSource(const std::string& from) const {
         const QString name = displayName(from);
-        return name.isEmpty() || name == m_reporter ? tr("own probe")
-                                                    : tr("heard from %1").arg(name);
+        return name.isEmpty() || name == m_reporter ? tr("local probe")
+                                                    : tr("gossip from %1").arg(name);
     }
-    QString localSource() const { return tr("own member"); }
+    QString localSource() const { return tr("local node"); }
     /// Formats the time from the current event until `deadline`.
     QString formatTimeUntil(base::Instant deadline) const {
         const auto wait =

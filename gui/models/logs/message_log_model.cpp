@@ -102,7 +102,7 @@ QVariant MessageLogModel::headerData(int section, Qt::Orientation orientation, i
         case Peer:
             return tr("Peer");
         case Delivery:
-            return tr("How");
+            return tr("Delivery");
         case Bytes:
             return tr("Bytes");
         case Result:
@@ -138,7 +138,7 @@ void MessageLogModel::addOutgoing(swim::CommandId id, Message message) {
     message.at = m_inLab ? m_wall : QDateTime::currentMSecsSinceEpoch();
     message.instant = m_instant;
     message.outgoing = true;
-    message.result = tr("under way");
+    message.result = tr("sending");
     m_pending.insert(id, m_log.nextNumber());
     std::vector<Message> batch;
     batch.push_back(std::move(message));
@@ -165,7 +165,7 @@ QString MessageLogModel::peerText(const Message& message) const {
     if (!message.peer.isEmpty()) {
         return message.peer;
     }
-    return message.outgoing ? tr("everyone") : TextFormat::placeholder();
+    return message.outgoing ? tr("all nodes") : TextFormat::placeholder();
 }
 
 std::optional<MessageLogModel::Message> MessageLogModel::toMessage(
@@ -198,7 +198,7 @@ std::optional<MessageLogModel::Message> MessageLogModel::toMessage(
         row.setPayload(user->payload, user->omitted);
         row.title = TextFormat::text(user->name);
         if (user->historical) {
-            row.result = tr("from before we came");
+            row.result = tr("sent before this session");
         } else if (user->consul) {
             row.result = tr("Consul event %1")
                              .arg(TextFormat::text(user->consul->formatFilters()))
@@ -243,7 +243,7 @@ void MessageLogModel::abandonPending() {
     for (const std::uint64_t number : pending) {
         if (Message* message = m_log.find(number)) {
             message->resultPhrase = {};
-            message->result = tr("unknown: the session ended before it was said");
+            message->result = tr("unknown (session ended)");
             emitRowChanged(number);
         }
     }
@@ -281,9 +281,9 @@ std::vector<ExportField<MessageLogModel::Message>> MessageLogModel::exportFields
     const auto deliveryName = [](DeliveryKind delivery) {
         switch (delivery) {
             case DeliveryKind::Packet:
-                return "packet";
+                return "udp";
             case DeliveryKind::Stream:
-                return "stream";
+                return "tcp";
             case DeliveryKind::Gossip:
                 return "gossip";
             case DeliveryKind::Event:
@@ -365,9 +365,9 @@ QString MessageLogModel::displayText(const Message& message, int column) const {
 QString MessageLogModel::deliveryText(DeliveryKind delivery) const {
     switch (delivery) {
         case DeliveryKind::Packet:
-            return tr("packet");
+            return tr("UDP");
         case DeliveryKind::Stream:
-            return tr("stream");
+            return tr("TCP");
         case DeliveryKind::Gossip:
             return tr("gossip");
         case DeliveryKind::Event:
@@ -405,7 +405,7 @@ void MessageLogModel::handleResult(const swim::CommandResult& result) {
     } else if (!result.ok) {
         message.result = tr("not sent");
     } else if (result.final) {
-        message.result = tr("sent, no receipt exists");
+        message.result = tr("sent (unacknowledged)");
     }
     emitRowChanged(number);
 }

@@ -53,7 +53,7 @@ std::vector<ExportField<ExportCell>> cellExportFields(const WallClock& clock) {
              return memberStateName(toMemberState(b.member.nodeVerdict()));
          }},
         {"agree", [](const ExportCell& b) { return b.member.agreeing(); }},
-        {"of", [](const ExportCell& b) { return b.member.voters(); }},
+        {"observers", [](const ExportCell& b) { return b.member.voters(); }},
         {"observer", [](const ExportCell& b) { return TextFormat::nodeName(b.observer); }},
         {"listed", [](const ExportCell& b) { return b.cell.listed; }},
         {"state", listed([](const ViewCell& o) { return poller::reportedStateName(o.state); })},
@@ -61,7 +61,7 @@ std::vector<ExportField<ExportCell>> cellExportFields(const WallClock& clock) {
         {"since",
          listed([clock](const ViewCell& o) { return exportTime(clock.toWallTime(o.since)); })},
         {"sinceBefore", listed([](const ViewCell& o) { return o.sinceIsUpperBound; })},
-        {"otherMeta", listed([](const ViewCell& o) { return o.hasMinorityMeta; })},
+        {"metaDiffers", listed([](const ViewCell& o) { return o.hasMinorityMeta; })},
         {"at",
          [clock](const ExportCell& b) { return exportTime(clock.toWallTime(b.view.receivedAt)); }},
         {"partial",
@@ -342,7 +342,7 @@ ExportTable MemberViewsModel::exportRows(const QList<int>& rows) const {
         return ExportCell{snapshot->status->members[member], *matrix.view(observer),
                           matrix.observers()[observer], matrix.cell(member, observer)};
     };
-    return makeExportTable(QStringLiteral("beliefs"), cellExportFields(m_snapshot->clock),
+    return makeExportTable(QStringLiteral("member-views"), cellExportFields(m_snapshot->clock),
                            rows.size() * observers, cellAt);
 }
 

@@ -23,41 +23,42 @@ QString MemberViewsText::stateLabel(poller::ReportedState state) {
 QString MemberViewsText::describeCell(const diagnosis::ViewCell& cell) {
     return cell.listed
                ? tr("%1 at incarnation %2").arg(stateLabel(cell.state)).arg(cell.incarnation)
-               : tr("does not list it");
+               : tr("not listed");
 }
 
 QString MemberViewsText::explainCell(const ViewCellDetails& details) {
     if (!details.cell.listed) {
-        return tr("%1 does not list %2: it never heard of it, or has forgotten it.")
+        return tr("%2 is not in the member list of %1. It was either never added or has been "
+                  "reaped.")
             .arg(details.observer, details.node);
     }
     if (isSuspectOrDead(details.cell.state) && details.selfReported &&
         details.selfReported->state == poller::ReportedState::Alive) {
         if (details.selfReported->incarnation > details.cell.incarnation) {
-            return tr("Higher incarnations win. When the two meet, %1 at %2 beats %3 at %4 and "
-                      "comes back.")
+            return tr("%1 reports itself alive at incarnation %2, which will override this entry "
+                      "(%3 at incarnation %4) when the two nodes sync.")
                 .arg(details.node)
                 .arg(details.selfReported->incarnation)
                 .arg(stateLabel(details.cell.state))
                 .arg(details.cell.incarnation);
         }
-        return tr("%1 says that it is alive. Once it hears the accusation, it refutes it with a "
-                  "higher incarnation.")
+        return tr("%1 reports itself alive. It will refute this state with a higher incarnation "
+                  "once it receives the update.")
             .arg(details.node);
     }
     if (details.cell.hasMinorityMeta) {
-        return tr("Same incarnation, other metadata than most observers hold.");
+        return tr("The metadata differs from what most nodes report at the same incarnation.");
     }
     if (details.cell.changed) {
-        return tr("This has changed since the answer before.");
+        return tr("This entry has changed since the previous poll.");
     }
     if (details.agreeing == details.observers) {
-        return tr("All observers agree.");
+        return tr("All nodes agree.");
     }
     const MemberState verdictState = toMemberState(diagnosis::NodeVerdict{details.verdict.verdict});
     return toMemberState(details.cell.state) == verdictState
-               ? tr("Most observers hold the same.")
-               : tr("Most observers hold it %1.").arg(TextFormat::stateLabel(verdictState));
+               ? tr("Most nodes report the same state.")
+               : tr("Most nodes report this node as %1.").arg(TextFormat::stateLabel(verdictState));
 }
 
 QString MemberViewsText::describeFirstReport(const ViewCellDetails& details) {
@@ -66,28 +67,28 @@ QString MemberViewsText::describeFirstReport(const ViewCellDetails& details) {
     }
     const QString time = TextFormat::timeOfDay(details.firstReportAt);
     return details.firstReportViaGossip
-               ? tr("%1, by its own word, %2").arg(details.firstReporter, time)
-               : tr("%1, by its table, %2").arg(details.firstReporter, time);
+               ? tr("%1 at %2 (via gossip)").arg(details.firstReporter, time)
+               : tr("%1 at %2 (via push/pull)").arg(details.firstReporter, time);
 }
 
 QString MemberViewsText::pollSummary(const diagnosis::ResponseCount& responses,
                                      const poller::PollProgress& progress) {
-    const QString answered = tr("%1 of %2 answer")
+    const QString answered = tr("%1/%2 responding")
                                  .arg(TextFormat::number(static_cast<qint64>(responses.responding)),
                                       TextFormat::number(static_cast<qint64>(responses.expected)));
     if (!progress.done) {
-        return tr("%1, sweeping").arg(answered);
+        return tr("%1 · polling…").arg(answered);
     }
     const double seconds = std::chrono::duration<double>(progress.elapsed).count();
-    return tr("%1, swept in %2 s").arg(answered, QLocale().toString(seconds, 'f', 1));
+    return tr("%1 · polled in %2 s").arg(answered, QLocale().toString(seconds, 'f', 1));
 }
 
 QString MemberViewsText::labSummary(const MemberViewsModel& model) {
     if (model.isTruncated()) {
-        return tr("of %1 nodes only those that somebody doubts")
+        return tr("Large lab (%1 nodes): showing only disputed nodes")
             .arg(QLocale().toString(model.labNodeCount()));
     }
-    return tr("live, %n observer(s)", nullptr, model.columnCount());
+    return tr("Live · %n observer(s)", nullptr, model.columnCount());
 }
 
 QString MemberViewsText::formatShortAge(qint64 milliseconds) {

@@ -26,18 +26,18 @@ struct NodeColumns {
 
 QString rttText(const Node& node, qint64) {
     if (node.state() == MemberState::Dead && !node.isLocal && !node.reapedAt) {
-        return NodeColumns::tr("no answer");
+        return NodeColumns::tr("no response");
     }
     return TextFormat::rtt(displayedRtt(node));
 }
 
 QString rttToolTip(const Node& node, qint64 now) {
     if (node.rtt.empty()) {
-        return NodeColumns::tr("No round trip measured yet");
+        return NodeColumns::tr("No RTT samples yet");
     }
     const RttSummary summary = node.rttSummary();
     const QString age = TextFormat::duration(std::max<qint64>(0, now - node.rtt.back().at));
-    return NodeColumns::tr("min %1, median %2, p99 %3\nlast of %4 own pings %5 ago")
+    return NodeColumns::tr("Min %1, median %2, p99 %3\nSamples: %4 (latest %5 ago)")
         .arg(TextFormat::rtt(summary.min), TextFormat::rtt(summary.median),
              TextFormat::rtt(summary.p99), TextFormat::number(static_cast<qint64>(summary.samples)),
              age);
@@ -49,7 +49,7 @@ QString lossText(const Node& node, qint64) {
 }
 
 QString agreeText(const Node& node, qint64) {
-    return node.observerCount() > 0 ? NodeColumns::tr("%1/%2", "observers that agree, of all")
+    return node.observerCount() > 0 ? NodeColumns::tr("%1/%2", "agreeing nodes / responding nodes")
                                           .arg(TextFormat::number(node.agreeingCount()),
                                                TextFormat::number(node.observerCount()))
                                     : TextFormat::placeholder();
@@ -57,9 +57,9 @@ QString agreeText(const Node& node, qint64) {
 
 QString agreeToolTip(const Node& node, qint64) {
     if (node.observerCount() == 0) {
-        return NodeColumns::tr("Nobody who could tell has answered");
+        return NodeColumns::tr("No responding node reports a state for this node");
     }
-    return NodeColumns::tr("%1 of %2 observers hold it %3")
+    return NodeColumns::tr("Reported as %3 by %1 of %2 nodes")
         .arg(TextFormat::number(node.agreeingCount()), TextFormat::number(node.observerCount()),
              TextFormat::stateLabel(toMemberState({node.verdict.verdict})));
 }
@@ -73,7 +73,8 @@ QString suspectedByToolTip(const Node& node, qint64) {
     if (unnamed > 0) {
         lines << NodeColumns::tr("and %n more", nullptr, unnamed);
     }
-    return lines.isEmpty() ? NodeColumns::tr("Nobody accuses it") : lines.join(QLatin1Char('\n'));
+    return lines.isEmpty() ? NodeColumns::tr("Not suspected by any node")
+                           : lines.join(QLatin1Char('\n'));
 }
 
 QString lastSeenText(const Node& node, qint64 now) {
@@ -82,9 +83,9 @@ QString lastSeenText(const Node& node, qint64 now) {
 }
 
 QString lastSeenToolTip(const Node& node, qint64) {
-    return node.lastSeen ? NodeColumns::tr("Last proved that it lives at %1")
-                               .arg(TextFormat::dateAndTime(*node.lastSeen))
-                         : NodeColumns::tr("Nothing of its own was heard yet");
+    return node.lastSeen
+               ? NodeColumns::tr("Last seen: %1").arg(TextFormat::dateAndTime(*node.lastSeen))
+               : NodeColumns::tr("No direct response from this node yet");
 }
 
 /// Formats the time that the node has spent in its state. If the state may have begun earlier, the
@@ -95,8 +96,9 @@ QString ageText(const Node& node, qint64 now) {
 }
 
 QString ageToolTip(const Node& node, qint64) {
-    return (node.sinceIsUpperBound ? NodeColumns::tr("Since before %1, when we first looked")
-                                   : NodeColumns::tr("Since %1"))
+    return (node.sinceIsUpperBound
+                ? NodeColumns::tr("Already in this state when first observed (%1)")
+                : NodeColumns::tr("Since %1"))
         .arg(TextFormat::dateAndTime(node.since));
 }
 
@@ -157,13 +159,13 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .filter = [](const Node& node, qint64) { return makeEqualsTerm("address", node.address); }},
     {.column = Model::Type,
      .title = [] { return NodeColumns::tr("Type"); },
-     .headerToolTip = [] { return NodeColumns::tr("Server or client, as the member's tags say"); },
+     .headerToolTip = [] { return NodeColumns::tr("Server or client, based on the node's tags"); },
      .width = 56,
      .text = &roleText<&apps::MemberRole::role>,
      .filter = &roleFilter<&apps::MemberRole::role>},
     {.column = Model::Build,
      .title = [] { return NodeColumns::tr("Build"); },
-     .headerToolTip = [] { return NodeColumns::tr("The product's version"); },
+     .headerToolTip = [] { return NodeColumns::tr("Product version"); },
      .width = 62,
      .text = &roleText<&apps::MemberRole::version>,
      .filter = &roleFilter<&apps::MemberRole::version>},
@@ -180,7 +182,7 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .filter = &roleFilter<&apps::MemberRole::segment>},
     {.column = Model::Rtt,
      .title = [] { return NodeColumns::tr("RTT"); },
-     .headerToolTip = [] { return NodeColumns::tr("Round trip of our own pings"); },
+     .headerToolTip = [] { return NodeColumns::tr("Round-trip time of pings from this host"); },
      .width = 112,
      .isNumber = true,
      .changeFlag = NodeStore::Rtt,
@@ -190,7 +192,8 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .filter = [](const Node& node, qint64) { return makeAtLeastTerm("rtt", displayedRtt(node)); }},
     {.column = Model::Loss,
      .title = [] { return NodeColumns::tr("Loss %"); },
-     .headerToolTip = [] { return NodeColumns::tr("Share of our own pings without an answer"); },
+     .headerToolTip =
+         [] { return NodeColumns::tr("Percentage of pings from this host that received no ack"); },
      .width = 62,
      .isNumber = true,
      .text = &lossText,
@@ -199,10 +202,13 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .filter = [](const Node& node,
                   qint64) { return makeAtLeastTerm("loss", displayedLoss(node)); }},
     {.column = Model::Agreement,
-     .title = [] { return NodeColumns::tr("Agree"); },
+     .title = [] { return NodeColumns::tr("Agreement"); },
      .headerToolTip =
-         [] { return NodeColumns::tr("Observers that hold the state shown, of all that answer"); },
-     .width = 66,
+         [] {
+             return NodeColumns::tr(
+                 "Nodes that report the displayed state, out of all responding nodes");
+         },
+     .width = 88,
      .isNumber = true,
      .changeFlag = NodeStore::Agreement,
      .text = &agreeText,
@@ -211,37 +217,45 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .sortKey = [](const Node& node) { return node.agreementPercent().value_or(kMissing); },
      .filter =
          [](const Node& node, qint64) {
-             return makeEqualsTerm(
-                 "agree", node.hasDisagreement() ? QStringLiteral("split") : QStringLiteral("all"));
+             return makeEqualsTerm("agree", node.hasDisagreement() ? QStringLiteral("partial")
+                                                                   : QStringLiteral("all"));
          }},
     {.column = Model::SuspectedBy,
-     .title = [] { return NodeColumns::tr("Accusers"); },
+     .title = [] { return NodeColumns::tr("Suspected by"); },
      .headerToolTip =
-         [] { return NodeColumns::tr("Who suspects it or declared it dead, first hand first"); },
-     .width = 92,
+         [] {
+             return NodeColumns::tr(
+                 "Nodes that suspect this node or declared it dead, with direct reports first");
+         },
+     .width = 104,
      .changeFlag = NodeStore::Suspicion,
      .text = [](const Node& node, qint64) { return suspectedByText(node); },
      .toolTip = &suspectedByToolTip,
      .sortKey = [](const Node& node) -> double { return -node.suspecterCount; },
-     .filter = [](const Node& node,
-                  qint64) { return makeEqualsTerm("accuser", node.suspecterNames().value(0)); }},
+     .filter =
+         [](const Node& node, qint64) {
+             return makeEqualsTerm("suspectedby", node.suspecterNames().value(0));
+         }},
     {.column = Model::TimeInState,
-     .title = [] { return NodeColumns::tr("State for"); },
-     .headerToolTip = [] { return NodeColumns::tr("How long this opinion has been held"); },
+     .title = [] { return NodeColumns::tr("Time in state"); },
+     .headerToolTip = [] { return NodeColumns::tr("Time since the last state change"); },
      .width = 114,
      .isNumber = true,
      .text = &ageText,
      .toolTip = &ageToolTip,
      .sortKey = [](const Node& node) { return -static_cast<double>(node.since); }},
     {.column = Model::LastSeen,
-     .title = [] { return NodeColumns::tr("Heard", "how long ago; a narrow column"); },
+     .title =
+         [] {
+             return NodeColumns::tr("Last seen",
+                                    "time since the node last responded; narrow column header");
+         },
      .headerToolTip =
          [] {
              return NodeColumns::tr(
-                 "Last heard: time since an ack, its table or its pulse proved "
-                 "that it lives");
+                 "Time since the node last responded to a ping, poll or reverse probe");
          },
-     .width = 72,
+     .width = 80,
      .isNumber = true,
      .text = &lastSeenText,
      .toolTip = &lastSeenToolTip,
@@ -252,14 +266,15 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .filter =
          [](const Node& node, qint64 now) {
              return node.lastSeen
-                        ? makeAtLeastTerm("heard", static_cast<double>(now - *node.lastSeen) / 1000)
+                        ? makeAtLeastTerm("lastseen",
+                                          static_cast<double>(now - *node.lastSeen) / 1000)
                         : QString();
          }},
     {.column = Model::Flaps,
      .title = [] { return NodeColumns::tr("Flaps"); },
      .headerToolTip =
          [] {
-             return NodeColumns::tr("How often it came back from suspect or dead in this session");
+             return NodeColumns::tr("Number of recoveries from suspect or dead in this session");
          },
      .width = 52,
      .isNumber = true,
@@ -273,7 +288,9 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .title = [] { return NodeColumns::tr("Inc.", "short for incarnation"); },
      .headerToolTip =
          [] {
-             return NodeColumns::tr("Incarnation: grows when the node refutes or updates itself");
+             return NodeColumns::tr(
+                 "Incarnation number, incremented when the node refutes a suspicion or updates its "
+                 "metadata");
          },
      .width = 48,
      .isNumber = true,
@@ -284,7 +301,8 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
                   qint64) { return makeEqualsTerm("inc", QString::number(node.incarnation)); }},
     {.column = Model::Tags,
      .title = [] { return NodeColumns::tr("Tags"); },
-     .headerToolTip = [] { return NodeColumns::tr("Tags, or the metadata as it is"); },
+     .headerToolTip =
+         [] { return NodeColumns::tr("Tags, or raw metadata if the node has no tags"); },
      .width = 80,
      .changeFlag = NodeStore::Metadata,
      .text = [](const Node& node, qint64) { return tagsText(node); },

@@ -59,7 +59,7 @@ QString fieldHint(const NodeStore& store, const QString& text, const NodeFilter&
             return {};
         }
     }
-    return FilterText::tr("No node holds “%1”; as a field it goes on to %2")
+    return FilterText::tr("No nodes match “%1”. Matching filter fields: %2")
         .arg(text.mid(fields.from), fields.candidates.join(QStringLiteral(", ")));
 }
 

@@ -36,21 +36,21 @@ QString describeSuspecter(const Suspecter& suspecter) {
     QString sourceText;
     switch (suspecter.source) {
         case Suspecter::Source::Direct:
-            sourceText = NodeRow::tr("first hand");
+            sourceText = NodeRow::tr("reported directly");
             break;
         case Suspecter::Source::Gossip:
-            sourceText = NodeRow::tr("by gossip");
+            sourceText = NodeRow::tr("via gossip");
             break;
         case Suspecter::Source::MemberList:
-            sourceText = NodeRow::tr("by its table");
+            sourceText = NodeRow::tr("from its member list");
             break;
         case Suspecter::Source::SecondHand:
-            sourceText = NodeRow::tr("passed on");
+            sourceText = NodeRow::tr("learned from a peer");
             break;
     }
     return suspecter.declaredDead
-               ? NodeRow::tr("%1 declared it dead (%2)").arg(suspecter.name, sourceText)
-               : NodeRow::tr("%1 suspects it (%2)").arg(suspecter.name, sourceText);
+               ? NodeRow::tr("Declared dead by %1 (%2)").arg(suspecter.name, sourceText)
+               : NodeRow::tr("Suspected by %1 (%2)").arg(suspecter.name, sourceText);
 }
 
 QString suspectedByText(const NodeRecord& record) {
@@ -84,30 +84,30 @@ QString accessibleSummary(const NodeRecord& record, qint64 now) {
                        .arg(record.name, stateText(record),
                             TextFormat::age(timeInState(record, now), record.sinceIsUpperBound));
     if (record.isLocal) {
-        text += NodeRow::tr(", this is us");
+        text += NodeRow::tr(", local node");
     }
     if (!record.suspectedBy.empty()) {
-        text += NodeRow::tr(", accused by %1").arg(suspectedByText(record));
+        text += NodeRow::tr(", suspected by %1").arg(suspectedByText(record));
     }
     if (record.hasDisagreement()) {
-        text += NodeRow::tr(", %1 of %2 observers agree")
+        text += NodeRow::tr(", %1 of %2 nodes agree")
                     .arg(record.agreeingCount())
                     .arg(record.observerCount());
     }
     if (record.verdict.indirect) {
-        text += NodeRow::tr(", not asked or no answer");
+        text += NodeRow::tr(", reported by peers only");
     }
     if (record.reapedAt) {
         text += record.memberStatus
-                    ? NodeRow::tr(", forgotten by the cluster since %1")
+                    ? NodeRow::tr(", reaped from all member lists (%1)")
                           .arg(TextFormat::startTime(*record.reapedAt, record.reapedAtIsUpperBound))
-                    : NodeRow::tr(", forgotten by our member");
+                    : NodeRow::tr(", reaped by the local node");
     }
     if (record.isAcknowledged()) {
         text += NodeRow::tr(", acknowledged");
     }
     if (record.demo && !record.running) {
-        text += NodeRow::tr(", stopped by you");
+        text += NodeRow::tr(", stopped manually");
     }
     return text;
 }

@@ -131,28 +131,28 @@ namespace {
 
 QString remarkText(const ReportedStateRow& entry) {
     if (!entry.isResponding) {
-        return ReportedStateModel::tr("earlier", "said before it stopped to answer");
+        return ReportedStateModel::tr("stale", "reported before the node stopped responding");
     }
     if (entry.metadataDiffers) {
-        return ReportedStateModel::tr("other metadata");
+        return ReportedStateModel::tr("metadata differs");
     }
     if (entry.isSelf) {
-        return ReportedStateModel::tr("itself");
+        return ReportedStateModel::tr("self-reported");
     }
     if (entry.suspicionSource) {
         switch (*entry.suspicionSource) {
             case Suspecter::Source::Direct:
-                return ReportedStateModel::tr("first hand");
+                return ReportedStateModel::tr("direct");
             case Suspecter::Source::Gossip:
-                return ReportedStateModel::tr("by gossip");
+                return ReportedStateModel::tr("via gossip");
             case Suspecter::Source::MemberList:
-                return ReportedStateModel::tr("by table");
+                return ReportedStateModel::tr("via push/pull");
             case Suspecter::Source::SecondHand:
                 break;
         }
-        return ReportedStateModel::tr("passed on");
+        return ReportedStateModel::tr("from a peer");
     }
-    return entry.hasOldIncarnation ? ReportedStateModel::tr("not heard yet") : QString();
+    return entry.hasOldIncarnation ? ReportedStateModel::tr("lagging") : QString();
 }
 
 QString reportedStateText(const ReportedStateRow& entry) {
@@ -202,7 +202,7 @@ QVariant ReportedStateModel::data(const QModelIndex& index, int role) const {
         case Qt::ToolTipRole:
             return TextFormat::toolTip(
                 accessibleText(entry) + QLatin1Char('\n') +
-                tr("Its table was read %1 ago")
+                tr("Member list polled %1 ago")
                     .arg(TextFormat::duration(std::max<qint64>(0, m_now - entry.answeredAt))));
         default:
             return {};

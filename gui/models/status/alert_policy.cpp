@@ -36,8 +36,8 @@ std::vector<AlertPolicy::Condition> AlertPolicy::collectConditions(
     const diagnosis::ClusterStatus& status) {
     // While the connection is lost, the node states are stale, so only the loss itself is reported.
     if (status.connectionLostSince) {
-        return {{QStringLiteral("blind"), Severity::Critical, capitalizedText(status.headline.text),
-                 status.connectionLostSince}};
+        return {{QStringLiteral("connection-lost"), Severity::Critical,
+                 capitalizedText(status.headline.text), status.connectionLostSince}};
     }
     std::vector<Condition> conditions;
     for (const diagnosis::Finding& finding : status.findings) {
@@ -52,7 +52,7 @@ std::vector<AlertPolicy::Condition> AlertPolicy::collectConditions(
         conditions.push_back(
             {QStringLiteral("suspects"),
              Severity::Warning,
-             tr("%n member(s) are suspected to be dead", nullptr, static_cast<int>(suspects)),
+             tr("%n node(s) suspected of failure", nullptr, static_cast<int>(suspects)),
              {}});
     }
     return conditions;

@@ -44,9 +44,9 @@ QString ClusterHeadline::levelLabel() const {
         case Level::Warning:
             return tr("Warning");
         case Level::Info:
-            return tr("Note");
+            return tr("Info");
         case Level::Healthy:
-            return tr("All is well");
+            return tr("Healthy");
         case Level::Unknown:
             break;
     }
@@ -82,10 +82,10 @@ QString ClusterHeadline::shortText() const {
     }
     const auto count = [](std::size_t number) { return static_cast<int>(number); };
     if (m_status->connectionLostSince) {
-        return tr("no answer");
+        return tr("connection lost");
     }
     if (m_status->partitions.size() > 1) {
-        return tr("split in %n", nullptr, count(m_status->partitions.size()));
+        return tr("%n partition(s)", nullptr, count(m_status->partitions.size()));
     }
     const diagnosis::VerdictCounts& counts = m_status->counts;
     if (counts.dead > 0) {

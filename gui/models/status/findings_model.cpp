@@ -61,7 +61,7 @@ QString FindingsModel::severityLabel(diagnosis::Severity severity) {
         case diagnosis::Severity::Info:
             break;
     }
-    return tr("Note");
+    return tr("Info");
 }
 
 int FindingsModel::activeCount() const {
@@ -87,7 +87,7 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
                        : TextFormat::startTime(m_clock.toWallTime(finding.since),
                                                finding.sinceIsUpperBound);
         case Qt::AccessibleTextRole:
-            return (finding.until ? tr("Over, %1: %2") : tr("%1: %2", "severity, finding"))
+            return (finding.until ? tr("%1 (resolved): %2") : tr("%1: %2", "severity, finding"))
                 .arg(severityLabel(finding.severity), capitalizedText(finding.text));
         case SeverityRole:
             return static_cast<int>(finding.severity);

@@ -273,7 +273,8 @@ bool SessionStatus::handle(const events::EventRecord&, const swim::NameTaken& ev
     }
     setNotice(
         [holder = TextFormat::text(event.holder.toString())] {
-            return tr("Peers still hold our name for %1; they must forget it before we are in")
+            return tr("Peers still list the local node's name at %1. The join cannot complete "
+                      "until that entry is reaped.")
                 .arg(holder);
         },
         /*isError=*/false);

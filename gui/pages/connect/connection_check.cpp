@@ -43,8 +43,8 @@ ConnectionCheck::ConnectionCheck(const ConnectionForm& form, QWidget* parent)
 void ConnectionCheck::showProgress(int done, int total) {
     m_running = true;
     m_panel->showProgress(total < 2
-                              ? tr("Testing the connection…")
-                              : tr("Testing the connection: %1 of %2 seeds…").arg(done).arg(total));
+                              ? tr("Testing connection…")
+                              : tr("Testing connection (%1 of %2 seeds)…").arg(done).arg(total));
     m_fixButton->hide();
     m_stop->show();
     m_note->clear();
@@ -73,7 +73,7 @@ void ConnectionCheck::showFindings(const diagnosis::EndpointDiagnoses& findings)
                                          [](const auto& finding) { return finding.responds; });
     QStringList notes;
     if (findings.size() > 1) {
-        notes += tr("%1 of %2 seeds answer").arg(answering).arg(findings.size());
+        notes += tr("%1 of %2 seeds responded").arg(answering).arg(findings.size());
     }
     for (const diagnosis::EndpointDiagnosis& finding : findings) {
         if (!good.empty() && !finding.healthy()) {
@@ -83,10 +83,10 @@ void ConnectionCheck::showFindings(const diagnosis::EndpointDiagnoses& findings)
     m_note->setText(notes.join(QLatin1Char('\n')));
     const QLineEdit& field = fieldToFix();
     const bool keys = &field == &m_form.edit(ConnectionForm::Field::Keys);
-    m_fixButton->setText(keys ? tr("Go to the keys")
+    m_fixButton->setText(keys ? tr("Edit keys")
                          : &field == &m_form.edit(ConnectionForm::Field::Label)
-                             ? tr("Go to the label")
-                             : tr("Go to the address"));
+                             ? tr("Edit label")
+                             : tr("Edit address"));
     m_fixButton->setAccessibleName(m_fixButton->text());
     m_fixButton->setVisible(!worst.responds || keys);
     m_panel->show();
@@ -121,15 +121,15 @@ void ConnectionCheck::reset() {
 }
 
 void ConnectionCheck::updateButton() {
-    const QString reason = m_running                             ? tr("A test is under way")
+    const QString reason = m_running                             ? tr("A test is in progress")
                            : !m_form.validationError().isEmpty() ? m_form.validationError()
-                           : m_form.settings().seeds.isEmpty()   ? tr("There is no address to test")
-                                                                 : QString();
+                           : m_form.settings().seeds.isEmpty() ? tr("Enter a seed address to test")
+                                                               : QString();
     // The note shows why the test button is disabled. Update it if there is a reason now, or if it
     // still shows an earlier reason.
     const bool updateNote = !reason.isEmpty() || m_note->text() == m_start->toolTip();
     m_start->setEnabled(reason.isEmpty());
-    m_start->setToolTip(reason.isEmpty() ? tr("Reads from each seed; nothing is announced")
+    m_start->setToolTip(reason.isEmpty() ? tr("Test each seed without joining the cluster")
                                          : reason);
     m_start->setAccessibleDescription(m_start->toolTip());
     if (!m_running && updateNote) {
@@ -153,7 +153,7 @@ void ConnectionCheck::retranslate() {
     m_start->setText(tr("Test connection"));
     m_start->setAccessibleName(m_start->text());
     m_stop->setText(tr("Cancel"));
-    m_stop->setAccessibleName(tr("Cancel the test"));
+    m_stop->setAccessibleName(tr("Cancel test"));
 }
 
 }  // namespace swimscope::gui

@@ -65,7 +65,7 @@ QWidget* ConnectionDialog::makeFormPanel() {
 }
 
 QWidget* ConnectionDialog::makeFooter() {
-    QFrame* footer = makePanel(this, QStringLiteral("connectionFoot"), "chrome");
+    QFrame* footer = makePanel(this, QStringLiteral("connectionFooter"), "chrome");
     m_failure = makeLabel(footer, QStringLiteral("connectionFailure"), TypeRole::Body, "error");
     m_failure->setWordWrap(true);
     m_failure->hide();
@@ -243,10 +243,10 @@ void ConnectionDialog::deleteProfile() {
         return;
     }
     const QString id = m_baseline.id;
-    const Confirmation question{tr("Delete a profile"),
-                                tr("Delete the profile %1?").arg(found->name),
-                                tr("Its keys are taken out of the keyring too. The cluster itself "
-                                   "notices nothing."),
+    const Confirmation question{tr("Delete profile"),
+                                tr("Delete profile “%1”?").arg(found->name),
+                                tr("The profile's keys will also be removed from the system "
+                                   "keyring. The cluster is not affected."),
                                 tr("Delete"),
                                 {}};
     if (!ConfirmDialog::confirm(question, this)) {
@@ -262,7 +262,7 @@ void ConnectionDialog::deleteProfile() {
 }
 
 void ConnectionDialog::importProfile() {
-    const QString path = chooseFileToOpen(*this, tr("Import a profile"),
+    const QString path = chooseFileToOpen(*this, tr("Import profile"),
                                           {tr("Profiles (*.json)"), tr("All files (*)")});
     if (path.isEmpty()) {
         return;
@@ -280,7 +280,7 @@ void ConnectionDialog::exportProfile() {
     if (!found) {
         return;
     }
-    const QString path = chooseFileToSave(*this, tr("Export the profile without its keys"),
+    const QString path = chooseFileToSave(*this, tr("Export profile (without keys)"),
                                           datedFileName({found->name}) + QStringLiteral(".json"),
                                           {tr("Profiles (*.json)"), tr("All files (*)")});
     if (path.isEmpty()) {
@@ -305,19 +305,18 @@ void ConnectionDialog::validate() {
     m_connect->setEnabled(validationError().isEmpty());
     m_connect->setToolTip(validationError());
     m_connect->setAccessibleDescription(validationError());
-    m_connect->setText(settings.mode != AccessMode::Join ? tr("Watch the cluster")
-                       : settings.seeds.isEmpty()        ? tr("Start alone")
-                                                         : tr("Join the cluster"));
+    m_connect->setText(settings.mode != AccessMode::Join ? tr("Observe cluster")
+                       : settings.seeds.isEmpty()        ? tr("Start new cluster")
+                                                         : tr("Join cluster"));
     m_connect->setAccessibleName(m_connect->text());
     updateSaveButton();
     m_check->updateButton();
 }
 
 void ConnectionDialog::updateSaveButton() {
-    const QString reason = !validationError().isEmpty() ? validationError()
-                           : !m_baseline.id.isEmpty() && !isModified()
-                               ? tr("Nothing has changed since it was saved")
-                               : QString();
+    const QString reason = !validationError().isEmpty()                ? validationError()
+                           : !m_baseline.id.isEmpty() && !isModified() ? tr("No unsaved changes")
+                                                                       : QString();
     m_save->setText(m_baseline.id.isEmpty() ? tr("Save") : tr("Save changes"));
     m_save->setAccessibleName(m_save->text());
     m_save->setEnabled(reason.isEmpty());
@@ -326,7 +325,7 @@ void ConnectionDialog::updateSaveButton() {
 }
 
 void ConnectionDialog::retranslate() {
-    setWindowTitle(tr("Connect to a cluster"));
+    setWindowTitle(tr("Connect to cluster"));
     setAccessibleName(windowTitle());
     m_cancel->setText(tr("Cancel"));
     m_cancel->setAccessibleName(m_cancel->text());

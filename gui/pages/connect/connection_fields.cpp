@@ -56,7 +56,7 @@ QString validateBind(const QString& text) {
 }
 
 QString validateAdvertise(const QString& text) {
-    return splitTokens(text).size() > 1 ? ConnectionFields::tr("One address only")
+    return splitTokens(text).size() > 1 ? ConnectionFields::tr("Enter only one address")
                                         : validateBind(text);
 }
 
@@ -80,7 +80,7 @@ ParseResult<QMap<QString, QString>> parseTags(const QString& text) {
     for (const QString& piece : splitTokens(text)) {
         const auto equals = piece.indexOf(QLatin1Char('='));
         if (equals <= 0) {
-            result.error = ConnectionFields::tr("%1: key=value is expected").arg(piece);
+            result.error = ConnectionFields::tr("Invalid tag “%1”: expected key=value").arg(piece);
             return result;
         }
         result.value.insert(piece.left(equals), piece.mid(equals + 1));
@@ -98,19 +98,19 @@ QString formatTags(const QMap<QString, QString>& tags) {
 
 QString validateLabel(const QString& text) {
     return text.toUtf8().size() > kMaxLabelBytes
-               ? ConnectionFields::tr("At most %1 bytes").arg(kMaxLabelBytes)
+               ? ConnectionFields::tr("Maximum length is %1 bytes").arg(kMaxLabelBytes)
                : QString();
 }
 
 QString validateName(const QString& text) {
     return text.toUtf8().size() > kMaxNameBytes
-               ? ConnectionFields::tr("At most %1 bytes").arg(kMaxNameBytes)
+               ? ConnectionFields::tr("Maximum length is %1 bytes").arg(kMaxNameBytes)
                : QString();
 }
 
 QString validateMeta(const QString& text) {
     return text.toUtf8().size() > kMaxMetaBytes
-               ? ConnectionFields::tr("At most %1 bytes").arg(kMaxMetaBytes)
+               ? ConnectionFields::tr("Maximum length is %1 bytes").arg(kMaxMetaBytes)
                : QString();
 }
 

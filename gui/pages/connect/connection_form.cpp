@@ -41,7 +41,7 @@ QLineEdit* makeEdit(QWidget* parent, const QString& objectName) {
 QString describeKeys(const QString& typed, const QVector<QByteArray>& keys) {
     static const QRegularExpression separators(QStringLiteral("[\\s,]+"));
     if (keys.size() == 2 && typed.split(separators, Qt::SkipEmptyParts).size() == 1) {
-        return ConnectionForm::tr("One key, tried in hex and in base64");
+        return ConnectionForm::tr("1 key (will be tried as both hex and Base64)");
     }
     QStringList sizes;
     for (const QByteArray& key : keys) {
@@ -51,7 +51,7 @@ QString describeKeys(const QString& typed, const QVector<QByteArray>& keys) {
     const auto count = static_cast<int>(keys.size());
     const QString remark = ConnectionForm::tr("%n key(s), %1 bytes", nullptr, count)
                                .arg(sizes.join(QStringLiteral(" / ")));
-    return count < 2 ? remark : ConnectionForm::tr("%1; the first one encrypts").arg(remark);
+    return count < 2 ? remark : ConnectionForm::tr("%1 (the first is the primary key)").arg(remark);
 }
 
 bool needsAdvanced(const ConnectionSettings& settings) {
@@ -72,7 +72,7 @@ ConnectionForm::ConnectionForm(KeyStore& vault, QWidget* parent) : QWidget(paren
     addIdentity();
     addModeSelector();
     addField(Field::Seeds, QStringLiteral("seeds"));
-    m_app = addChoice(QStringLiteral("dialect"), {});
+    m_app = addChoice(QStringLiteral("app"), {});
     addField(Field::Name, QStringLiteral("name"));
     addField(Field::Label, QStringLiteral("label"));
     addField(Field::Keys, QStringLiteral("keys"));
@@ -93,7 +93,7 @@ void ConnectionForm::addIdentity() {
     m_identity.name = makeEdit(this, QStringLiteral("titleEdit"));
     m_identity.label->setBuddy(m_identity.name);
     m_identity.color = new QComboBox(this);
-    m_identity.color->setObjectName(QStringLiteral("colourChoice"));
+    m_identity.color->setObjectName(QStringLiteral("colorChoice"));
     for (const QString& color : clusterColors()) {
         m_identity.color->addItem(QIcon(clusterSwatch(clusterColor(color), 14)), QString(), color);
     }
@@ -114,7 +114,7 @@ void ConnectionForm::addIdentity() {
 }
 
 void ConnectionForm::addModeSelector() {
-    m_modeLabel = makeLabel(this, QStringLiteral("contactLabel"), TypeRole::Body, "secondary");
+    m_modeLabel = makeLabel(this, QStringLiteral("modeLabel"), TypeRole::Body, "secondary");
     setScaledHeight(*m_modeLabel, kLineHeight);
     m_modeSelector = new ModeSelector(this);
     m_form->addRow(m_modeLabel, m_modeSelector);
@@ -166,7 +166,7 @@ void ConnectionForm::addKeysTools() {
     QLineEdit& keys = edit(Field::Keys);
     keys.setEchoMode(QLineEdit::Password);
     keys.setInputMethodHints(Qt::ImhSensitiveData | Qt::ImhNoPredictiveText);
-    auto* show = makeIconButton(this, QStringLiteral("showKeysButton"), QStringLiteral("peek"));
+    auto* show = makeIconButton(this, QStringLiteral("showKeysButton"), QStringLiteral("observe"));
     show->setCheckable(true);
     // Put the button next to the keys field, in the same form row.
     auto* box = keys.parentWidget();
@@ -177,7 +177,7 @@ void ConnectionForm::addKeysTools() {
     line->addWidget(&keys, 1);
     line->addWidget(show);
     column->insertLayout(0, line);
-    m_keyringWarning = makeLabel(box, QStringLiteral("vaultNotice"), TypeRole::Small, "hint");
+    m_keyringWarning = makeLabel(box, QStringLiteral("keyringNotice"), TypeRole::Small, "hint");
     m_keyringWarning->setWordWrap(true);
     column->addWidget(m_keyringWarning);
     connect(&keys, &QLineEdit::textEdited, this, [this] {
@@ -185,11 +185,11 @@ void ConnectionForm::addKeysTools() {
     });
     connect(show, &QToolButton::toggled, this, [&keys, show](bool visible) {
         keys.setEchoMode(visible ? QLineEdit::Normal : QLineEdit::Password);
-        show->setIcon(icon(visible ? QStringLiteral("eye-off") : QStringLiteral("peek"),
+        show->setIcon(icon(visible ? QStringLiteral("eye-off") : QStringLiteral("observe"),
                            IconTone::Secondary));
     });
     onLanguageChange(*this, [show] {
-        show->setToolTip(tr("Show or hide the keys"));
+        show->setToolTip(tr("Show or hide keys"));
         show->setAccessibleName(show->toolTip());
     });
 }
@@ -213,8 +213,7 @@ void ConnectionForm::setAdvancedVisible(bool visible) {
     for (const Field field : {Field::Bind, Field::Advertise, Field::Tags, Field::Metadata}) {
         m_form->setRowVisible(edit(field).parentWidget(), visible);
     }
-    m_advanced->setText(visible ? tr("Fewer settings")
-                                : tr("Advanced: timing, bind, advertise, tags, metadata"));
+    m_advanced->setText(visible ? tr("Hide advanced settings") : tr("Show advanced settings"));
     m_advanced->setAccessibleName(m_advanced->text());
 }
 
@@ -322,8 +321,9 @@ void ConnectionForm::validate() {
     const auto seeds = parseSeeds(edit(Field::Seeds).text());
     const bool joins = m_modeSelector->mode() == AccessMode::Join;
     const QString empty = !seeds.value.isEmpty() ? QString()
-                          : joins ? tr("Empty starts a cluster of one that others can join")
-                                  : tr("Reading begins at a member: give an address");
+                          : joins
+                              ? tr("Leave empty to start a new cluster that other nodes can join")
+                              : tr("Enter the address of any node in the cluster");
     // Outside Join mode, an empty seeds field prevents connecting, but the field is not marked as
     // invalid.
     if (setFieldStatus(Field::Seeds, seeds.error, empty) && !joins) {
@@ -334,25 +334,25 @@ void ConnectionForm::validate() {
     const QString typed = edit(Field::Keys).text();
     const auto keys = parseKeys(typed);
     const bool lost = m_keys.required && typed.isEmpty();
-    setFieldStatus(
-        Field::Keys, keys.error,
-        lost ? tr("This connection had a key that could not be kept on this computer: type "
-                  "it again")
-        : keys.value.isEmpty() ? tr("Base64; none means the cluster is not encrypted")
-                               : describeKeys(typed, keys.value));
+    setFieldStatus(Field::Keys, keys.error,
+                   lost ? tr("The key for this connection could not be stored on this host. Enter "
+                             "the key again.")
+                   : keys.value.isEmpty()
+                       ? tr("Base64-encoded. Leave empty if the cluster is not encrypted.")
+                       : describeKeys(typed, keys.value));
     if (lost) {
         setStyleProperty(*m_fields[static_cast<std::size_t>(Field::Keys)].hint, "tone", "error");
     }
-    edit(Field::Keys).setPlaceholderText(lost ? tr("missing") : tr("none"));
+    edit(Field::Keys).setPlaceholderText(lost ? tr("Required") : tr("None"));
     m_keyringWarning->setText(m_vault.warning());
     m_keyringWarning->setVisible(!keys.value.isEmpty() && !m_vault.warning().isEmpty());
     bool advanced = setFieldStatus(Field::Bind, validateBind(edit(Field::Bind).text()));
     advanced = setFieldStatus(Field::Advertise, validateAdvertise(edit(Field::Advertise).text())) &&
                advanced;
-    const QString addedTag =
-        joins && edit(Field::Metadata).text().isEmpty()
-            ? tr("The tag swimscope=%1 is added.").arg(QCoreApplication::applicationVersion())
-            : QString();
+    const QString addedTag = joins && edit(Field::Metadata).text().isEmpty()
+                                 ? tr("The tag swimscope=%1 is added automatically.")
+                                       .arg(QCoreApplication::applicationVersion())
+                                 : QString();
     advanced = setFieldStatus(Field::Tags, parseTags(edit(Field::Tags).text()).error, addedTag) &&
                advanced;
     advanced =
@@ -365,7 +365,7 @@ void ConnectionForm::validate() {
 
 void ConnectionForm::updateModeFields() {
     const bool joins = m_modeSelector->mode() == AccessMode::Join;
-    const QString reason = joins ? QString() : tr("Only a member needs this");
+    const QString reason = joins ? QString() : tr("Available only in Join mode");
     for (const Field field : {Field::Name, Field::Tags, Field::Metadata}) {
         QLineEdit& line = edit(field);
         line.setEnabled(joins);
@@ -382,8 +382,8 @@ void ConnectionForm::updateModeFields() {
 
 void ConnectionForm::fillAppChoices() {
     QStringList values{QStringLiteral("auto"), QStringLiteral("plain"), QStringLiteral("serf")};
-    QStringList texts{tr("Automatic: found out from what is read"), tr("Plain memberlist"),
-                      tr("Serf (also Consul's and Nomad's gossip)")};
+    QStringList texts{tr("Auto-detect"), tr("Plain memberlist"),
+                      tr("Serf (including Consul and Nomad)")};
     if (m_modeSelector->mode() != AccessMode::Join) {
         values << QStringLiteral("alertmanager");
         texts << tr("Alertmanager");
@@ -403,21 +403,21 @@ void ConnectionForm::retranslate() {
         field.edit->setAccessibleName(label);
         field.edit->setPlaceholderText(placeholder);
     };
-    setTexts(Field::Seeds, tr("Seeds"), tr("host:port, several with commas"));
-    setTexts(Field::Name, tr("Join as"),
+    setTexts(Field::Seeds, tr("Seeds"), tr("host:port (comma-separated)"));
+    setTexts(Field::Name, tr("Node name"),
              QStringLiteral("swimscope-") + QSysInfo::machineHostName());
-    setTexts(Field::Label, tr("Label"), tr("none"));
-    setTexts(Field::Keys, tr("Keys"), tr("none"));
+    setTexts(Field::Label, tr("Label"), tr("None"));
+    setTexts(Field::Keys, tr("Keys"), tr("None"));
     setTexts(Field::Bind, tr("Bind"), QStringLiteral("0.0.0.0:7946"));
-    setTexts(Field::Advertise, tr("Advertise"), tr("chosen from the bind address"));
-    setTexts(Field::Tags, tr("Tags"), tr("key=value, several with blanks"));
-    setTexts(Field::Metadata, tr("Metadata"), tr("sent unchanged, instead of tags"));
-    m_modeLabel->setText(tr("Contact"));
-    m_app.label->setText(tr("Dialect"));
+    setTexts(Field::Advertise, tr("Advertise"), tr("Derived from the bind address"));
+    setTexts(Field::Tags, tr("Tags"), tr("key=value (space-separated)"));
+    setTexts(Field::Metadata, tr("Metadata"), tr("Raw metadata (replaces tags)"));
+    m_modeLabel->setText(tr("Mode"));
+    m_app.label->setText(tr("Application"));
     m_timing.label->setText(tr("Timing"));
-    m_timing.box->setItemText(0, tr("LAN, as the cluster's default"));
-    m_timing.box->setItemText(1, tr("WAN, slower and more patient"));
-    m_timing.box->setItemText(2, tr("Local, quick, for one machine"));
+    m_timing.box->setItemText(0, tr("LAN (default)"));
+    m_timing.box->setItemText(1, tr("WAN (longer intervals and timeouts)"));
+    m_timing.box->setItemText(2, tr("Local (short timeouts, single host)"));
     m_app.box->setAccessibleName(m_app.label->text());
     m_timing.box->setAccessibleName(m_timing.label->text());
     setAdvancedVisible(m_advancedVisible);
@@ -427,19 +427,20 @@ void ConnectionForm::retranslate() {
 
 void ConnectionForm::retranslateIdentity() {
     m_identity.label->setText(tr("Name"));
-    m_identity.name->setAccessibleName(tr("Name of the profile"));
-    m_identity.name->setPlaceholderText(tr("not saved; Save keeps it"));
-    m_identity.color->setAccessibleName(tr("Colour of the profile"));
+    m_identity.name->setAccessibleName(tr("Profile name"));
+    m_identity.name->setPlaceholderText(tr("Profile name (optional)"));
+    m_identity.color->setAccessibleName(tr("Profile color"));
     m_identity.color->setToolTip(m_identity.color->accessibleName());
-    const QStringList names{tr("Amber"),  tr("Green"),  tr("Blue"),
-                            tr("Petrol"), tr("Violet"), tr("Crimson")};
+    const QStringList names{tr("Amber"), tr("Green"),  tr("Blue"),
+                            tr("Teal"),  tr("Violet"), tr("Crimson")};
     for (int i = 0; i < names.size(); ++i) {
         m_identity.color->setItemData(i, names[i], Qt::AccessibleTextRole);
         m_identity.color->setItemData(i, names[i], Qt::ToolTipRole);
     }
     m_identity.production->setText(tr("Production"));
     m_identity.production->setAccessibleName(m_identity.production->text());
-    m_identity.production->setToolTip(tr("Sending to it asks more than sending to a test cluster"));
+    m_identity.production->setToolTip(
+        tr("Require additional confirmation before sending to this cluster"));
 }
 
 }  // namespace swimscope::gui

@@ -1,6 +1,7 @@
 #include "gui/pages/connect/mode_selector.h"
 
 #include <QButtonGroup>
+#include <QCheckBox>
 #include <QEvent>
 #include <QFrame>
 #include <QHBoxLayout>
@@ -8,25 +9,24 @@
 #include <QMouseEvent>
 #include <QRadioButton>
 #include <QVBoxLayout>
-#include <array>
 
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
-namespace {
-
-constexpr std::array kAccessModes{AccessMode::ObserveTcp, AccessMode::Observe, AccessMode::Join};
-
-}  // namespace
 
 ModeSelector::ModeSelector(QWidget* parent) : QWidget(parent) {
-    setObjectName(QStringLiteral("contactCards"));
-    m_cards << makeCard("Peek", "peek") << makeCard("Tap", "tap") << makeCard("Join", "join");
+    setObjectName(QStringLiteral("modeCards"));
+    m_observe = makeCard("Observe", "observe");
+    m_tcpOnly = new QCheckBox(m_observe.frame);
+    m_tcpOnly->setObjectName(QStringLiteral("tcpOnly"));
+    m_observe.frame->layout()->addWidget(m_tcpOnly);
+    connect(m_tcpOnly, &QCheckBox::toggled, this, &ModeSelector::modeChanged);
+    m_join = makeCard("Join", "join");
     auto* group = new QButtonGroup(this);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(8);
-    for (const Card& card : m_cards) {
+    for (const Card& card : {m_observe, m_join}) {
         row->addWidget(card.frame, 1);
         group->addButton(card.button);
         connect(card.button, &QRadioButton::toggled, this, [this](bool selected) {
@@ -41,18 +41,18 @@ ModeSelector::ModeSelector(QWidget* parent) : QWidget(parent) {
     // lines.
     onWidgetEvents(*this, {QEvent::Resize, QEvent::LayoutRequest},
                    [this, row] { setMinimumHeight(row->totalHeightForWidth(width())); });
-    m_cards[0].button->setChecked(true);
+    m_observe.button->setChecked(true);
 }
 
 ModeSelector::Card ModeSelector::makeCard(const char* name, const char* iconName) {
     const QLatin1String suffix(name);
-    QFrame* frame = makePanel(this, QStringLiteral("contactCard") + suffix, "choice");
+    QFrame* frame = makePanel(this, QStringLiteral("modeCard") + suffix, "choice");
     auto* button = new QRadioButton(frame);
-    button->setObjectName(QStringLiteral("contact") + suffix);
+    button->setObjectName(QStringLiteral("mode") + suffix);
     button->setFont(typeFont(TypeRole::Heading));
     button->setIcon(icon(QLatin1String(iconName)));
     QLabel* text =
-        makeLabel(frame, QStringLiteral("contactText") + suffix, TypeRole::Small, "secondary");
+        makeLabel(frame, QStringLiteral("modeText") + suffix, TypeRole::Small, "secondary");
     text->setWordWrap(true);
     auto* column = new QVBoxLayout(frame);
     column->setContentsMargins(12, 10, 12, 10);
@@ -64,32 +64,28 @@ ModeSelector::Card ModeSelector::makeCard(const char* name, const char* iconName
 }
 
 AccessMode ModeSelector::mode() const {
-    for (int i = 0; i < m_cards.size(); ++i) {
-        if (m_cards[i].button->isChecked()) {
-            return kAccessModes.at(static_cast<std::size_t>(i));
-        }
+    if (m_join.button->isChecked()) {
+        return AccessMode::Join;
     }
-    return AccessMode::ObserveTcp;
+    return m_tcpOnly->isChecked() ? AccessMode::ObserveTcp : AccessMode::Observe;
 }
 
 void ModeSelector::setMode(AccessMode mode) {
-    for (int i = 0; i < m_cards.size(); ++i) {
-        if (kAccessModes.at(static_cast<std::size_t>(i)) == mode) {
-            m_cards[i].button->setChecked(true);
-        }
-    }
+    m_tcpOnly->setChecked(mode == AccessMode::ObserveTcp);
+    (mode == AccessMode::Join ? m_join : m_observe).button->setChecked(true);
 }
 
 void ModeSelector::refresh() {
-    for (const Card& card : m_cards) {
+    for (const Card& card : {m_observe, m_join}) {
         setStyleProperty(*card.frame, "chosen", card.button->isChecked());
     }
+    m_tcpOnly->setEnabled(m_observe.button->isChecked());
 }
 
 bool ModeSelector::eventFilter(QObject* watched, QEvent* event) {
     // A click anywhere on a card selects its radio button.
     if (event->type() == QEvent::MouseButtonRelease) {
-        for (const Card& card : m_cards) {
+        for (const Card& card : {m_observe, m_join}) {
             if (card.frame == watched) {
                 card.button->setFocus(Qt::MouseFocusReason);
                 card.button->setChecked(true);
@@ -100,20 +96,20 @@ bool ModeSelector::eventFilter(QObject* watched, QEvent* event) {
 }
 
 void ModeSelector::retranslate() {
-    setAccessibleName(tr("Contact"));
-    const std::array names{tr("Peek"), tr("Tap"), tr("Join")};
-    const std::array texts{
-        tr("Reads tables, pings who does not answer. They see: lines in debug logs."),
-        tr("Peek, and gentle pings to all. They see: pings, each using up a little gossip."),
-        tr("A full member. They see: a node that comes, is probed, and goes."),
+    const auto setTexts = [](const Card& card, const QString& name, const QString& description) {
+        card.button->setText(name);
+        card.button->setAccessibleName(name);
+        card.button->setAccessibleDescription(description);
+        card.text->setText(description);
     };
-    for (std::size_t i = 0; i < kAccessModes.size(); ++i) {
-        const Card& card = m_cards[static_cast<int>(i)];
-        card.button->setText(names.at(i));
-        card.button->setAccessibleName(names.at(i));
-        card.button->setAccessibleDescription(texts.at(i));
-        card.text->setText(texts.at(i));
-    }
+    setAccessibleName(tr("Mode"));
+    setTexts(m_observe, tr("Observe"),
+             tr("Polls and pings the nodes. Swimscope does not appear in the member list."));
+    setTexts(m_join, tr("Join"),
+             tr("Joins the cluster as a node that can send messages. Swimscope appears in the "
+                "member list, and other nodes probe it."));
+    m_tcpOnly->setText(tr("TCP only"));
+    m_tcpOnly->setToolTip(tr("Ping only the nodes that fail a poll. RTT is not measured."));
 }
 
 }  // namespace swimscope::gui

@@ -1,18 +1,18 @@
 #pragma once
 
-#include <QList>
 #include <QWidget>
 
 #include "gui/models/connection/connection_settings.h"
 
+class QCheckBox;
 class QFrame;
 class QLabel;
 class QRadioButton;
 
 namespace swimscope::gui {
 
-/// Row of cards for selecting the access mode. Each card explains what the cluster sees in that
-/// mode.
+/// Two cards for selecting Observe or Join mode. Each card explains how the mode affects the
+/// cluster. The Observe card has the "TCP only" option.
 class ModeSelector final : public QWidget {
     Q_OBJECT
 
@@ -29,16 +29,18 @@ protected:
 
 private:
     struct Card {
-        QFrame* frame;
-        QRadioButton* button;
-        QLabel* text;
+        QFrame* frame = nullptr;
+        QRadioButton* button = nullptr;
+        QLabel* text = nullptr;
     };
 
     Card makeCard(const char* name, const char* iconName);
     void refresh();
     void retranslate();
 
-    QList<Card> m_cards;
+    Card m_observe;
+    Card m_join;
+    QCheckBox* m_tcpOnly = nullptr;
 };
 
 }  // namespace swimscope::gui

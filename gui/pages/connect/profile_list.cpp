@@ -152,26 +152,26 @@ void ProfileList::rebuild() {
 void ProfileList::retranslate() {
     m_title->setText(tr("Profiles"));
     m_list->setAccessibleName(m_title->text());
-    m_empty->setText(tr("None yet. Save keeps a connection under a name."));
+    m_empty->setText(tr("No saved profiles. Click Save to create one."));
     m_empty->setVisible(m_store.profiles().isEmpty());
     const QStringList& problems = m_store.loadErrors();
     m_problems->setVisible(!problems.isEmpty());
     m_problems->setText(problems.value(0));
     m_problems->setToolTip(problems.join(QLatin1Char('\n')));
     const bool any = !m_selectedId.isEmpty();
-    const QString none = tr("Choose a profile first");
+    const QString none = tr("Select a profile first");
     const auto setUpButton = [&](QWidget& button, const QString& label, bool needsProfile) {
         button.setEnabled(any || !needsProfile);
         button.setToolTip(any || !needsProfile ? label : none);
         button.setAccessibleName(label);
         button.setAccessibleDescription(any || !needsProfile ? QString() : none);
     };
-    setUpButton(*m_copy, tr("Copy the profile, without its keys"), true);
-    setUpButton(*m_delete, tr("Delete the profile…"), true);
+    setUpButton(*m_copy, tr("Duplicate profile (without keys)"), true);
+    setUpButton(*m_delete, tr("Delete profile…"), true);
     m_import->setText(tr("Import…"));
     m_export->setText(tr("Export…"));
     setUpButton(*m_import, tr("Import a profile from a file"), false);
-    setUpButton(*m_export, tr("Export the profile to a file, without its keys"), true);
+    setUpButton(*m_export, tr("Export the profile to a file (without keys)"), true);
 }
 
 }  // namespace swimscope::gui

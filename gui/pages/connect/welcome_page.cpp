@@ -100,7 +100,7 @@ QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QStri
     name->setTextFormat(Qt::PlainText);
     name->setText(recent.name);
     auto* address = new OptionalLabel(row);
-    address->setObjectName(QStringLiteral("recentPlace"));
+    address->setObjectName(QStringLiteral("recentAddress"));
     address->setFont(typeFont(TypeRole::Small));
     address->setTextFormat(Qt::PlainText);
     address->setProperty("tone", "secondary");
@@ -108,7 +108,7 @@ QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QStri
     address->setText(seed == recent.name ? QString() : seed);
     address->setAccessibleName(seed);
     address->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    QLabel* when = makeLabel(row, QStringLiteral("recentWhen"), TypeRole::Small, "secondary");
+    QLabel* when = makeLabel(row, QStringLiteral("recentTime"), TypeRole::Small, "secondary");
     when->setText(last);
     name->setAccessibleName(recent.name);
     when->setAccessibleName(last);
@@ -168,8 +168,8 @@ QWidget* WelcomePage::makeHeader() {
     QLabel* slogan =
         makeLabel(header, QStringLiteral("welcomeSlogan"), TypeRole::Body, "secondary");
     onLanguageChange(*header, [mark, slogan] {
-        mark->setAccessibleName(tr("Swimscope's mark"));
-        slogan->setText(tr("See a gossip cluster as its members see it"));
+        mark->setAccessibleName(tr("Swimscope logo"));
+        slogan->setText(tr("Monitor and diagnose memberlist (SWIM) clusters"));
     });
     auto* textLayout = new QVBoxLayout;
     textLayout->setSpacing(0);
@@ -184,18 +184,18 @@ QWidget* WelcomePage::makeHeader() {
 }
 
 QWidget* WelcomePage::makeObserveCard() {
-    QFrame* card = makePanel(this, QStringLiteral("peekCard"), "card");
-    QLabel* title = makeLabel(card, QStringLiteral("peekTitle"), TypeRole::Title);
-    QLabel* text = makeLabel(card, QStringLiteral("peekText"), TypeRole::Body, "secondary");
+    QFrame* card = makePanel(this, QStringLiteral("observeCard"), "card");
+    QLabel* title = makeLabel(card, QStringLiteral("observeTitle"), TypeRole::Title);
+    QLabel* text = makeLabel(card, QStringLiteral("observeText"), TypeRole::Body, "secondary");
     text->setWordWrap(true);
     onLanguageChange(*card, [title, text] {
-        title->setText(tr("Watch a cluster"));
-        text->setText(tr("Reads from one member. Nothing is announced or left behind."));
+        title->setText(tr("Observe a cluster"));
+        text->setText(tr("Monitor a cluster without joining it."));
     });
     m_seed = new QLineEdit(card);
     m_seed->setObjectName(QStringLiteral("welcomeSeed"));
     m_seed->setMinimumHeight(32);
-    m_observeButton = makeButton(card, QStringLiteral("welcomePeek"), "primary");
+    m_observeButton = makeButton(card, QStringLiteral("welcomeObserve"), "primary");
     m_observeButton->setMinimumHeight(32);
     m_error = makeLabel(card, QStringLiteral("welcomeProblem"), TypeRole::Small, "error");
     m_error->setWordWrap(true);
@@ -218,7 +218,7 @@ QWidget* WelcomePage::makeObserveCard() {
     auto* column = new QVBoxLayout(card);
     column->setContentsMargins(20, 16, 20, 16);
     column->setSpacing(8);
-    column->addLayout(makeTitleRow(makeCardIcon(card, QStringLiteral("peek")), title));
+    column->addLayout(makeTitleRow(makeCardIcon(card, QStringLiteral("observe")), title));
     column->addWidget(text);
     column->addSpacing(6);
     column->addLayout(line);
@@ -242,7 +242,7 @@ QWidget* WelcomePage::makeObserveCard() {
 void WelcomePage::requestObserve() {
     const QString seed = m_seed->text().trimmed();
     if (seed.isEmpty()) {
-        return setError(tr("Reading begins at a member: give an address"));
+        return setError(tr("Enter the address of any node in the cluster"));
     }
     Q_EMIT observeRequested(seed);
 }
@@ -307,7 +307,7 @@ QWidget* WelcomePage::makeLabCard() {
         connect(button, &QPushButton::clicked, this, [this, size] { Q_EMIT labRequested(size); });
         onLanguageChange(*button, [button, size] {
             button->setText(tr("%n node(s)", nullptr, size));
-            button->setAccessibleName(tr("Open a lab of %n node(s)", nullptr, size));
+            button->setAccessibleName(tr("Open a lab with %n node(s)", nullptr, size));
         });
         line->addWidget(button, 1);
     }
@@ -335,10 +335,10 @@ QWidget* WelcomePage::makeLabCard() {
     column->addStretch(1);
     onLanguageChange(*card, [this, title, text, newLab, openRun] {
         title->setText(tr("Open the lab"));
-        text->setText(tr("A living cluster in ten seconds. No network is touched."));
+        text->setText(tr("Run a simulated cluster with no network traffic."));
         m_lessonsTitle->setText(tr("Lessons"));
-        newLab->setText(tr("Another lab…"));
-        openRun->setText(tr("Open a run or script…"));
+        newLab->setText(tr("Custom lab…"));
+        openRun->setText(tr("Open run or script…"));
         for (QPushButton* button : {newLab, openRun}) {
             button->setAccessibleName(button->text());
         }
@@ -354,8 +354,8 @@ QWidget* WelcomePage::makeDemoRow() {
     QLabel* text = makeLabel(card, QStringLiteral("demoText"), TypeRole::Small, "secondary");
     text->setWordWrap(true);
     onLanguageChange(*card, [title, text] {
-        title->setText(tr("Open the demo"));
-        text->setText(tr("Real nodes on this computer that any memberlist program can join"));
+        title->setText(tr("Start a demo cluster"));
+        text->setText(tr("Real nodes on this host that any memberlist program can join"));
     });
     auto* line = new QHBoxLayout(card);
     line->setContentsMargins(20, 12, 20, 12);
@@ -369,7 +369,7 @@ QWidget* WelcomePage::makeDemoRow() {
         connect(button, &QPushButton::clicked, this, [this, size] { Q_EMIT demoRequested(size); });
         onLanguageChange(*button, [button, size] {
             button->setText(tr("%n node(s)", nullptr, size));
-            button->setAccessibleName(tr("Open a demo of %n node(s)", nullptr, size));
+            button->setAccessibleName(tr("Start a demo cluster with %n node(s)", nullptr, size));
         });
         line->addWidget(button);
     }
@@ -398,13 +398,13 @@ void WelcomePage::setLessons(const QStringList& titles) {
 
 void WelcomePage::retranslate() {
     setAccessibleName(tr("Welcome"));
-    m_seed->setPlaceholderText(tr("host:port, such as 10.0.1.50:7946"));
-    m_seed->setAccessibleName(tr("Address of any member"));
-    m_observeButton->setText(tr("Peek"));
-    m_observeButton->setAccessibleName(tr("Read the cluster at this address"));
-    m_noRecent->setText(tr("Nothing yet. Try the demo: it stays on this computer."));
-    m_more->setText(tr("More ways to connect…"));
-    m_more->setAccessibleName(tr("More ways to connect"));
+    m_seed->setPlaceholderText(tr("host:port, e.g. 10.0.1.50:7946"));
+    m_seed->setAccessibleName(tr("Address of any node"));
+    m_observeButton->setText(tr("Observe"));
+    m_observeButton->setAccessibleName(tr("Observe the cluster at this address"));
+    m_noRecent->setText(tr("No recent clusters. Try the demo cluster, which runs on this host."));
+    m_more->setText(tr("More connection options…"));
+    m_more->setAccessibleName(tr("More connection options"));
     fillRecent();
 }
 

@@ -21,19 +21,19 @@ constexpr double kStaleOpacity = 0.35;
 QString ConnectivityMatrix::describeLink(int from, int to) const {
     const LinkMeasurement* link = m_model.link(from, to);
     if (link == nullptr) {
-        return tr("not asked yet");
+        return tr("not measured");
     }
     const LinkFreshness age = m_model.freshness(from, to);
     if (age == LinkFreshness::DuringOutage) {
-        return tr("not measured since an outage");
+        return tr("not measured since the connection was lost");
     }
-    const QString text = link->verdict == Verdict::HelperUnresponsive ? tr("gave us no answer")
-                         : link->verdict == Verdict::Unreachable      ? tr("does not reach it")
-                         : link->rttMs < 0
-                             ? tr("reaches it")
-                             : tr("reaches it in %1").arg(TextFormat::rtt(link->rttMs));
+    const QString text =
+        link->verdict == Verdict::HelperUnresponsive ? tr("no response from the source node")
+        : link->verdict == Verdict::Unreachable      ? tr("unreachable")
+        : link->rttMs < 0                            ? tr("reachable")
+                          : tr("reachable (RTT %1)").arg(TextFormat::rtt(link->rttMs));
     return age == LinkFreshness::BeforeNodeDown
-               ? tr("%1, measured before one of them was gone").arg(text)
+               ? tr("%1, measured before one of the nodes went down").arg(text)
                : text;
 }
 

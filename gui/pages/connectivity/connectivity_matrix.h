@@ -14,8 +14,8 @@ public:
     /// Adopts the model's new node order. The selected pair stays selected.
     void syncWithModel();
     QString cellText(int row, int column) const override;
-    /// Returns a translated description of a link, such as "reaches it in 0.9 ms", "does not reach
-    /// it" or "not asked yet".
+    /// Returns a translated description of a link, such as "reachable (RTT 0.9 ms)",
+    /// "unreachable" or "not measured".
     QString describeLink(int from, int to) const;
 
 protected:

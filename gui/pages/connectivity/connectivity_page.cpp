@@ -89,13 +89,13 @@ QString describeAnomaly(const LinkAnomaly& anomaly, const QString& from, const Q
     const QString pair = QStringLiteral("%1 → %2").arg(from, to);
     switch (anomaly.kind) {
         case LinkAnomaly::OneWay:
-            return ConnectivityPage::tr("%1: one way is cut").arg(pair);
+            return ConnectivityPage::tr("%1: one-way failure").arg(pair);
         case LinkAnomaly::Unreachable:
-            return ConnectivityPage::tr("%1: cannot reach").arg(pair);
+            return ConnectivityPage::tr("%1: unreachable").arg(pair);
         case LinkAnomaly::AsymmetricRtt:
             break;
     }
-    return ConnectivityPage::tr("%1: much slower than back").arg(pair);
+    return ConnectivityPage::tr("%1: asymmetric RTT").arg(pair);
 }
 
 }  // namespace
@@ -131,7 +131,8 @@ QWidget* ConnectivityPage::makeBar() {
     m_note = makeLabel(bar, QStringLiteral("linksNote"), TypeRole::Small, "secondary");
     m_note->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_progress = makeLabel(bar, QStringLiteral("linksProgress"), TypeRole::Small, "secondary");
-    m_measure = makeButton(bar, QStringLiteral("measureLinks"), nullptr, QStringLiteral("links"));
+    m_measure =
+        makeButton(bar, QStringLiteral("measureLinks"), nullptr, QStringLiteral("connectivity"));
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(12, 0, 12, 0);
     row->setSpacing(8);
@@ -143,8 +144,9 @@ QWidget* ConnectivityPage::makeBar() {
 }
 
 QWidget* ConnectivityPage::makeEmpty() {
-    const EmptyPage empty = makeEmptyPage(this, QStringLiteral("links"),
-                                          QStringLiteral("emptyMeasure"), QStringLiteral("links"));
+    const EmptyPage empty =
+        makeEmptyPage(this, QStringLiteral("connectivity"), QStringLiteral("emptyMeasure"),
+                      QStringLiteral("connectivity"));
     m_empty = empty.message;
     m_emptyMeasure = empty.button;
     connect(m_emptyMeasure, &QPushButton::clicked, this, &ConnectivityPage::measureRequested);
@@ -156,12 +158,12 @@ QWidget* ConnectivityPage::makePanel() {
     panel->setFixedWidth(kSideWidth);
     auto* bar = gui::makePanel(panel, QStringLiteral("linksPanelBar"), "dockTitle");
     setScaledHeight(*bar, 32);
-    m_anomalyTitle = makeLabel(bar, QStringLiteral("oddTitle"), TypeRole::Heading);
+    m_anomalyTitle = makeLabel(bar, QStringLiteral("linkProblemsTitle"), TypeRole::Heading);
     auto* barRow = new QHBoxLayout(bar);
     barRow->setContentsMargins(12, 0, 12, 0);
     barRow->addWidget(m_anomalyTitle);
     m_anomalyList = new QListWidget(panel);
-    m_anomalyList->setObjectName(QStringLiteral("oddLinks"));
+    m_anomalyList->setObjectName(QStringLiteral("linkProblems"));
     m_anomalyList->setFrameShape(QFrame::NoFrame);
     m_anomalyList->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_anomalyList->setWordWrap(true);
@@ -174,14 +176,14 @@ QWidget* ConnectivityPage::makePanel() {
     auto* body = new QWidget(panel);
     body->setObjectName(QStringLiteral("linkBody"));
     m_pair = makeLabel(body, QStringLiteral("linkPair"), TypeRole::Title);
-    m_summary = makeLabel(body, QStringLiteral("linkSentence"));
+    m_summary = makeLabel(body, QStringLiteral("linkMessage"));
     for (QLabel* label : {m_pair, m_summary}) {
         label->setWordWrap(true);
     }
-    m_grid = new PropertyGrid(
-        body, QStringLiteral("linkFacts"),
-        {QStringLiteral("linkThere"), QStringLiteral("linkBack"), QStringLiteral("linkMeasured"),
-         QStringLiteral("linkTimeout"), QStringLiteral("linkDelivers")});
+    m_grid = new PropertyGrid(body, QStringLiteral("linkFacts"),
+                              {QStringLiteral("linkForward"), QStringLiteral("linkReverse"),
+                               QStringLiteral("linkMeasured"), QStringLiteral("linkTimeout"),
+                               QStringLiteral("linkDelivers")});
     auto* column = new QVBoxLayout(body);
     column->setContentsMargins(12, 12, 12, 12);
     column->setSpacing(10);
@@ -212,7 +214,7 @@ QWidget* ConnectivityPage::makeLegend() {
     row->addWidget(new LinkLegendMark(LinkLegendMark::Heat, m_model, legend));
     for (const auto kind :
          {LinkLegendMark::Unreachable, LinkLegendMark::Unresponsive, LinkLegendMark::NotMeasured}) {
-        m_legendLabels << makeLabel(legend, QStringLiteral("linkKeyWord"), TypeRole::Small);
+        m_legendLabels << makeLabel(legend, QStringLiteral("linkKeyCaption"), TypeRole::Small);
         row->addSpacing(8);
         row->addWidget(new LinkLegendMark(kind, m_model, legend));
         // Let long translations shrink instead of overlapping.
@@ -256,7 +258,7 @@ void ConnectivityPage::setUnavailableReason(const QString& reason) {
 
 void ConnectivityPage::updateMeasureButtons() {
     const QString reason =
-        m_model.isMeasuring() ? tr("The links are being measured.") : m_unavailableReason;
+        m_model.isMeasuring() ? tr("A measurement is in progress.") : m_unavailableReason;
     m_measure->setEnabled(reason.isEmpty());
     m_measure->setToolTip(reason.isEmpty() ? m_measure->accessibleName() : reason);
     m_emptyMeasure->setVisible(reason.isEmpty());
@@ -265,15 +267,16 @@ void ConnectivityPage::updateMeasureButtons() {
 
 QString ConnectivityPage::emptyText() const {
     if (m_model.isMeasuring()) {
-        return tr("Measuring: each member is asked to ping each other one.");
+        return tr("Measuring connectivity between all nodes…");
     }
     if (!m_unavailableReason.isEmpty()) {
         return m_unavailableReason;
     }
     return m_model.failure().empty()
-               ? tr("No link has been measured yet. Each member can be asked to ping each other "
-                    "one; nothing is announced to the cluster.")
-               : tr("Not measured: %1.").arg(engineText(m_model.failure()));
+               ? tr("Connectivity has not been measured yet. Swimscope uses indirect probes to "
+                    "have each node ping every other node. Measuring does not change cluster "
+                    "membership.")
+               : capitalizedText(m_model.failure());
 }
 
 QString ConnectivityPage::progressText() const {
@@ -290,9 +293,8 @@ QString ConnectivityPage::progressText() const {
         unanswered == 0
             ? pairs
             : tr("%1, %2 could not be measured").arg(pairs, TextFormat::number(unanswered));
-    return newcomers == 0
-               ? progress
-               : tr("%1; %n newer member(s) not asked yet", nullptr, newcomers).arg(progress);
+    return newcomers == 0 ? progress
+                          : tr("%1, %n new node(s) not measured", nullptr, newcomers).arg(progress);
 }
 
 void ConnectivityPage::showEvent(QShowEvent* event) {
@@ -325,7 +327,7 @@ void ConnectivityPage::updateAnomalyList() {
     for (const LinkAnomaly& anomaly : m_model.anomalies()) {
         texts << describeAnomaly(anomaly, elide(anomaly.from), elide(anomaly.to));
     }
-    m_anomalyTitle->setText(tr("One-way and odd links (%1)").arg(texts.size()));
+    m_anomalyTitle->setText(tr("Link problems (%1)").arg(texts.size()));
     QStringList current;
     for (int row = 0; row < m_anomalyList->count(); ++row) {
         current << m_anomalyList->item(row)->text();
@@ -351,45 +353,42 @@ void ConnectivityPage::showPair() {
     m_grid->setVisible(row >= 0 && row != column);
     if (row < 0 || row == column) {
         m_pair->setText(row < 0 ? QString() : m_model.name(row));
-        m_summary->setText(tr("Choose a cell to read how one member reaches another."));
+        m_summary->setText(tr("Select a cell for details."));
         return;
     }
     const LinkMeasurement* forward = m_model.link(row, column);
     m_pair->setText(tr("%1 to %2").arg(m_model.name(row), m_model.name(column)));
-    const bool known =
-        forward != nullptr && m_model.freshness(row, column) != LinkFreshness::DuringOutage;
-    m_summary->setText((known ? tr("%1 %2.") : tr("%1: %2."))
-                           .arg(m_model.name(row), m_matrix->describeLink(row, column)));
-    m_grid->setRow(Forward, tr("There"), m_matrix->describeLink(row, column));
-    m_grid->setRow(Reverse, tr("Back"), m_matrix->describeLink(column, row));
+    m_summary->setText(tr("Status: %1").arg(m_matrix->describeLink(row, column)));
+    m_grid->setRow(Forward, tr("Forward"), m_matrix->describeLink(row, column));
+    m_grid->setRow(Reverse, tr("Reverse"), m_matrix->describeLink(column, row));
     m_grid->setRow(
         Measured, tr("Measured"),
         forward == nullptr
             ? QString()
-            : tr("%1 ago, by borrowed ping").arg(TextFormat::duration(m_now - forward->at)));
-    m_grid->setRow(Timeout, tr("Nack after"),
+            : tr("%1 ago, via indirect probe").arg(TextFormat::duration(m_now - forward->at)));
+    m_grid->setRow(Timeout, tr("Probe timeout"),
                    forward == nullptr || forward->probeTimeoutMs < 0
                        ? QString()
                        : TextFormat::rtt(forward->probeTimeoutMs));
-    m_grid->setRow(Delivers, tr("Datagrams"),
+    m_grid->setRow(Delivers, tr("UDP packets"),
                    forward == nullptr || !forward->delivers ? QString()
-                   : *forward->delivers                     ? tr("arrive")
-                                                            : tr("do not arrive"));
+                   : *forward->delivers                     ? tr("delivered")
+                                                            : tr("not delivered"));
 }
 
 void ConnectivityPage::retranslate() {
-    setAccessibleName(tr("Links"));
-    m_matrix->setAccessibleName(tr("Links: the row asks, the column is asked"));
-    m_note->setText(tr("Row asks, column is asked. Members measure for us by indirect ping."));
+    setAccessibleName(tr("Connectivity"));
+    m_matrix->setAccessibleName(tr("Connectivity matrix (rows are sources, columns are targets)"));
+    m_note->setText(tr("Rows: source. Columns: target. Measured with indirect probes."));
     m_measure->setText(tr("Measure"));
-    m_measure->setAccessibleName(tr("Ask every member to ping every other"));
-    m_emptyMeasure->setText(tr("Measure all links"));
+    m_measure->setAccessibleName(tr("Measure connectivity between all nodes"));
+    m_emptyMeasure->setText(tr("Measure connectivity"));
     m_emptyMeasure->setAccessibleName(m_measure->accessibleName());
     updateMeasureButtons();
-    m_anomalyTitle->setText(tr("One-way and odd links (%1)").arg(m_anomalyList->count()));
-    m_anomalyList->setAccessibleName(tr("One-way and odd links"));
-    m_legendTitle->setText(tr("Round trip in ms"));
-    const QStringList labels{tr("cannot reach"), tr("no answer"), tr("not measured")};
+    m_anomalyTitle->setText(tr("Link problems (%1)").arg(m_anomalyList->count()));
+    m_anomalyList->setAccessibleName(tr("Link problems"));
+    m_legendTitle->setText(tr("RTT (ms)"));
+    const QStringList labels{tr("unreachable"), tr("no response"), tr("not measured")};
     for (int i = 0; i < m_legendLabels.size(); ++i) {
         m_legendLabels[i]->setText(labels[i]);
     }

@@ -205,12 +205,11 @@ void EventsPage::refresh() {
                                            : tr("%1 of the last %n event(s)", nullptr, total))
                                  .arg(visibleCount)
                        : hasAllEvents ? tr("%n event(s)", nullptr, total)
-                                      : tr("the last %n event(s)", nullptr, total));
-    m_empty->setText(total == 0 ? tr("Quiet so far. Events appear here as they arrive.")
-                                : tr("No event matches the filter."));
+                                      : tr("Last %n event(s)", nullptr, total));
+    m_empty->setText(total == 0 ? tr("No events yet.") : tr("No events match the filter."));
     m_empty->setVisible(visibleCount == 0);
     m_newEventsButton->setText(tr("%n new", nullptr, m_unseen));
-    m_newEventsButton->setAccessibleName(tr("Go to the newest event"));
+    m_newEventsButton->setAccessibleName(tr("Scroll to the latest event"));
     m_newEventsButton->setVisible(m_unseen > 0);
     m_newEventsButton->adjustSize();
     m_newEventsButton->move(width() - m_newEventsButton->width() - 24,
@@ -226,13 +225,13 @@ void EventsPage::resizeEvent(QResizeEvent* event) {
 void EventsPage::retranslate() {
     setAccessibleName(tr("Events"));
     m_filter->setPlaceholder(tr("Filter events"));
-    const QStringList groups{tr("All"), tr("Members"), tr("Findings"), tr("Messages")};
+    const QStringList groups{tr("All"), tr("Nodes"), tr("Findings"), tr("Messages")};
     for (int group = 0; group < m_groups.size(); ++group) {
         m_groups[group]->setText(groups[group]);
         m_groups[group]->setAccessibleName(tr("Show: %1").arg(groups[group]));
     }
     m_table->setAccessibleName(tr("Events, oldest first"));
-    m_empty->setAccessibleName(tr("Why the table is empty"));
+    m_empty->setAccessibleName(tr("Empty table message"));
     refresh();
 }
 

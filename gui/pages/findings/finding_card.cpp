@@ -79,9 +79,10 @@ QWidget* FindingCard::makeBody() {
 }
 
 QWidget* FindingCard::makeFooter() {
-    auto* footer = makePanel(this, QStringLiteral("findingFoot"), "foot");
+    auto* footer = makePanel(this, QStringLiteral("findingFooter"), "foot");
     m_show = makeButton(footer, QStringLiteral("findingShow"), "primary");
-    m_check = makeButton(footer, QStringLiteral("findingCheck"), nullptr, QStringLiteral("peek"));
+    m_check =
+        makeButton(footer, QStringLiteral("findingCheck"), nullptr, QStringLiteral("observe"));
     m_copy = makeButton(footer, QStringLiteral("findingCopy"), nullptr, QStringLiteral("copy"));
     m_mute = makeButton(footer, QStringLiteral("findingMute"), "flat");
     m_mute->setCheckable(true);
@@ -118,9 +119,9 @@ void FindingCard::showFinding(const QModelIndex& finding, qint64 now) {
     m_title->setText(finding.data().toString());
     const QString severityText = FindingsModel::severityLabel(severity);
     m_since->setText(until == 0
-                         ? tr("%1, since %2, for %3")
+                         ? tr("%1 · Active since %2 (%3)")
                                .arg(severityText, start, TextFormat::age(now - since, before))
-                         : tr("%1, over: from %2 to %3, for %4")
+                         : tr("%1 · Resolved · Started %2, ended %3 (%4)")
                                .arg(severityText, start, TextFormat::shortTime(until),
                                     TextFormat::age(until - since, before)));
     const QStringList evidence = finding.data(FindingsModel::EvidenceRole).toStringList();
@@ -143,12 +144,12 @@ void FindingCard::showFinding(const QModelIndex& finding, qint64 now) {
 
 void FindingCard::setCanPoll(bool can) {
     m_check->setEnabled(can);
-    m_check->setToolTip(can ? QString() : tr("Nobody is read at the moment"));
+    m_check->setToolTip(can ? QString() : tr("Polling is not active"));
 }
 
 void FindingCard::updateCheckButtonName() {
-    m_check->setAccessibleName(m_isLinkFinding ? tr("Measure the links between all members again")
-                                               : tr("Read the tables of all members again"));
+    m_check->setAccessibleName(m_isLinkFinding ? tr("Measure connectivity between all nodes again")
+                                               : tr("Poll all nodes again"));
 }
 
 void FindingCard::setManualLookup(bool manual) {
@@ -163,21 +164,20 @@ void FindingCard::setMute(bool available, bool muted) {
 
 void FindingCard::retranslate() {
     m_evidenceTitle->setText(tr("Evidence"));
-    m_adviceTitle->setText(tr("What to do"));
-    m_show->setText(tr("Show me"));
-    m_show->setAccessibleName(tr("Show the member among the nodes"));
+    m_adviceTitle->setText(tr("Recommended action"));
+    m_show->setText(tr("Show node"));
+    m_show->setAccessibleName(tr("Show the node on the Nodes page"));
     m_check->setText(tr("Check again"));
     updateCheckButtonName();
     setCanPoll(m_check->isEnabledTo(this));
-    m_lookupButton->setText(tr("Ask where they are"));
-    m_lookupButton->setToolTip(tr(
-        "Asks Serf agents where they last saw these members, by one message for each. Otherwise a "
-        "peek only reads."));
+    m_lookupButton->setText(tr("Look up last address"));
+    m_lookupButton->setToolTip(
+        tr("Query Serf agents for the last known address of these nodes. This sends one message "
+           "per node, although Observe (TCP only) is otherwise read-only."));
     m_copy->setText(tr("Copy report"));
     m_copy->setAccessibleName(tr("Copy the finding as text"));
-    m_mute->setAccessibleName(tr("No alerts on the desktop about this finding"));
-    m_mute->setToolTip(
-        tr("No alerts on the desktop about this finding, not even when it comes back"));
+    m_mute->setAccessibleName(tr("Mute desktop notifications for this finding"));
+    m_mute->setToolTip(tr("Mute desktop notifications for this finding, even if it recurs"));
     setMute(!m_mute->isHidden(), m_mute->isChecked());
 }
 

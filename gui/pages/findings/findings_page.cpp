@@ -108,7 +108,7 @@ private:
         painter.setPen(theme().text2);
         painter.setFont(typeFont(TypeRole::SmallStrong));
         painter.drawText(title.adjusted(14, 0, -14, 0), Qt::AlignLeft | Qt::AlignVCenter,
-                         FindingsPage::tr("Over"));
+                         FindingsPage::tr("Resolved"));
     }
 
     const FindingsModel& m_model;
@@ -224,7 +224,7 @@ void FindingsPage::tick(qint64 now) {
     m_checked->setText(
         m_model.updatedAt() == 0
             ? QString()
-            : tr("checked %1 ago").arg(TextFormat::duration(m_now - m_model.updatedAt())));
+            : tr("Updated %1 ago").arg(TextFormat::duration(m_now - m_model.updatedAt())));
     showSelected();
 }
 
@@ -245,8 +245,8 @@ void FindingsPage::setMutePredicate(std::function<bool(const QString& key)> isMu
 void FindingsPage::refresh() {
     const int activeCount = m_model.activeCount();
     m_filterButtons[All]->setText(tr("All"));
-    m_filterButtons[Active]->setText(tr("Now %1").arg(activeCount));
-    m_filterButtons[Resolved]->setText(tr("Over %1").arg(m_model.rowCount() - activeCount));
+    m_filterButtons[Active]->setText(tr("Active (%1)").arg(activeCount));
+    m_filterButtons[Resolved]->setText(tr("Resolved (%1)").arg(m_model.rowCount() - activeCount));
     for (QToolButton* segment : std::as_const(m_filterButtons)) {
         segment->setAccessibleName(segment->text());
     }
@@ -273,11 +273,10 @@ void FindingsPage::applyFilter() {
         m_list->setRowHidden(row, hidden);
         first = first < 0 && !hidden ? row : first;
     }
-    m_empty->setText(m_model.status() == nullptr
-                         ? tr("Findings appear here as soon as members have answered.")
-                     : m_filterButtons[Resolved]->isChecked()
-                         ? tr("Nothing has come and gone since this session began.")
-                         : tr("Nothing is amiss in what the members have said so far."));
+    m_empty->setText(
+        m_model.status() == nullptr ? tr("Findings will appear here after the first nodes respond.")
+        : m_filterButtons[Resolved]->isChecked() ? tr("No resolved findings in this session.")
+                                                 : tr("No issues detected."));
     m_list->setVisible(first >= 0);
     m_card->setVisible(first >= 0);
     m_empty->setVisible(first < 0);
@@ -311,7 +310,7 @@ void FindingsPage::showEvent(QShowEvent* event) {
 
 void FindingsPage::retranslate() {
     setAccessibleName(tr("Findings"));
-    m_list->setAccessibleName(tr("Findings, the gravest first"));
+    m_list->setAccessibleName(tr("Findings, most severe first"));
     refresh();
 }
 

@@ -53,17 +53,17 @@ int richTextWidth(const QString& richText, const QFont& font, int lines) {
 
 ConnectionBanner::ConnectionBanner(const SessionStatus& status, QWidget* parent)
     : QFrame(parent), m_status(status) {
-    setObjectName(QStringLiteral("safetyStrip"));
+    setObjectName(QStringLiteral("connectionBanner"));
     setScaledHeight(*this, kStripHeight);
     m_icon = makeLabel(this, QStringLiteral("stripIcon"));
-    m_icon->setAccessibleName(tr("Contact level"));
-    m_modeLabel = makeLabel(this, QStringLiteral("stripWord"));
+    m_icon->setAccessibleName(tr("Mode"));
+    m_modeLabel = makeLabel(this, QStringLiteral("stripMode"));
     QFont labelFont = typeFont(TypeRole::SmallStrong);
     labelFont.setWeight(QFont::Bold);
     labelFont.setLetterSpacing(QFont::PercentageSpacing, kTrackingPercent);
     m_modeLabel->setFont(labelFont);
     m_production = makeLabel(this, QStringLiteral("stripProduction"), TypeRole::TinyStrong);
-    m_description = makeLabel(this, QStringLiteral("stripClause"));
+    m_description = makeLabel(this, QStringLiteral("stripDescription"));
     m_description->setTextFormat(Qt::RichText);
     m_description->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_health = makeLabel(this, QStringLiteral("stripHealth"));
@@ -130,9 +130,9 @@ QString ConnectionBanner::modeLabel() const {
         case Mode::LiveLab:
             return tr("LIVE LAB");
         case Mode::Observe:
-            return tr("TAP");
+            return tr("OBSERVE");
         case Mode::ObserveTcp:
-            return tr("PEEK");
+            return tr("OBSERVE (TCP ONLY)");
         case Mode::Member:
         case Mode::Inactive:
             break;
@@ -140,7 +140,8 @@ QString ConnectionBanner::modeLabel() const {
     if (m_status.phase() == Phase::Joined) {
         return joinStateLabel();
     }
-    const QStringList parts{tr("OFFLINE"), tr("JOINING"), tr("JOINED"), tr("LEAVING"), tr("ENDED")};
+    const QStringList parts{tr("OFFLINE"), tr("JOINING"), tr("JOINED"), tr("LEAVING"),
+                            tr("DISCONNECTED")};
     return parts.value(static_cast<int>(m_status.phase()));
 }
 
@@ -153,15 +154,15 @@ QString ConnectionBanner::joinStateLabel() const {
         case Kind::Joining:
             return tr("JOINING");
         case Kind::Refused:
-            return tr("REFUSED");
+            return tr("REJECTED");
         case Kind::Alone:
-            return tr("ALONE");
+            return tr("NO PEERS");
         case Kind::Offline:
             return tr("NO NETWORK");
         case Kind::Leaving:
             return tr("LEAVING");
         case Kind::Left:
-            return tr("ENDED");
+            return tr("DISCONNECTED");
         default:
             return tr("JOINED");
     }
@@ -173,14 +174,14 @@ bool ConnectionBanner::isJoined() const {
 
 QString ConnectionBanner::responseSummary() const {
     if (const qint64 since = m_status.connectionLostSince(); since > 0) {
-        return tr("nobody answers since %1")
+        return tr("No response since %1")
             .arg(QStringLiteral("<b>%1</b>").arg(TextFormat::shortTime(since)));
     }
     if (m_status.observerCount() == 0) {
-        return tr("no answer yet");
+        return tr("No response yet");
     }
     const qint64 age = QDateTime::currentMSecsSinceEpoch() - m_status.oldestResponseTime();
-    return tr("%n observer(s) answered, oldest %1", nullptr, m_status.observerCount())
+    return tr("%n node(s) responding · data age %1", nullptr, m_status.observerCount())
         .arg(QStringLiteral("<b>%1</b>").arg(TextFormat::duration(std::max<qint64>(0, age))));
 }
 
@@ -188,20 +189,20 @@ QString ConnectionBanner::description(const QString& localName) const {
     if (const int measured = static_cast<int>(m_status.connectionState().measuredNodes);
         measured > 0 && (mode() == Mode::ObserveTcp || mode() == Mode::Observe)) {
         return tr(
-            "measures links: pings %n member(s) and has them ping each other, "
-            "nothing is announced",
+            "Measuring connectivity: pinging %n node(s) directly and indirectly. Not a cluster "
+            "member.",
             nullptr, measured);
     }
     switch (mode()) {
         case Mode::Simulation:
-            return tr("nothing here touches a network");
+            return tr("No network traffic is sent.");
         case Mode::LiveLab:
-            return tr("real sockets on this computer; others join at %1")
+            return tr("Real sockets on this host. Join address: %1")
                 .arg(QStringLiteral("<b>%1</b>").arg(m_status.address().toHtmlEscaped()));
         case Mode::Observe:
-            return tr("reads and pings; nothing is announced, each ping uses up a little gossip");
+            return tr("Not a cluster member. Each ping consumes gossip retransmissions.");
         case Mode::ObserveTcp:
-            return tr("reads tables, pings who does not answer; announces nothing");
+            return tr("Not a cluster member. Pings only nodes that fail a poll.");
         case Mode::Member:
         case Mode::Inactive:
             break;
@@ -210,36 +211,34 @@ QString ConnectionBanner::description(const QString& localName) const {
     switch (m_status.phase()) {
         case Phase::Joined:
             if (!isJoined()) {
-                return tr("as %1: %2")
+                return tr("Local node %1: %2")
                     .arg(name, engineText(m_status.connectionState().text).toHtmlEscaped());
             }
             return membershipText(name);
         case Phase::Starting:
-            return tr("as %1: looking for a member that answers").arg(name);
+            return tr("Joining as %1. Waiting for a node to respond.").arg(name);
         case Phase::Leaving:
-            return tr("%1 tells the others that it goes").arg(name);
+            return tr("%1 is leaving the cluster.").arg(name);
         case Phase::Ended:
-            return tr("nothing is sent any more; what you see is as of %1")
-                .arg(TextFormat::shortTime(m_status.referenceTime()));
+            return tr("Showing data from %1.").arg(TextFormat::shortTime(m_status.referenceTime()));
         case Phase::Observing:
         case Phase::Offline:
             break;
     }
-    return tr("no cluster is touched");
+    return tr("Not connected to a cluster.");
 }
 
-/// Describes the local node's membership. The text states how many peers list the local node, and
-/// that they probe it and will notice when it leaves.
+/// Describes the local node's membership, including how many peers list the local node.
 QString ConnectionBanner::membershipText(const QString& name) const {
     const events::ConnectionState& state = m_status.connectionState();
     const QString since = TextFormat::shortTime(m_status.connectionStateSince());
     if (state.observerCount == 0) {
-        return tr("as %1 since %2: others probe you and see you go").arg(name, since);
+        return tr("Cluster member %1 since %2").arg(name, since);
     }
     const auto strong = [](std::uint32_t count) {
         return QStringLiteral("<b>%1</b>").arg(TextFormat::number(count));
     };
-    return tr("as %1 since %2, listed by %3 of %4: they probe you and see you go")
+    return tr("Cluster member %1 since %2, listed by %3 of %4 nodes")
         .arg(name, since, strong(state.listedBy), strong(state.observerCount));
 }
 
@@ -264,9 +263,8 @@ ConnectionBanner::BannerStyle ConnectionBanner::bannerStyle() const {
     const Theme& t = theme();
     switch (mode()) {
         case Mode::ObserveTcp:
-            return {t.peekB, t.peekBd, t.peekT, "peek", "stripPeek"};
         case Mode::Observe:
-            return {t.tapB, t.tapBd, t.tapT, "peek", "stripTap"};
+            return {t.observeB, t.observeBd, t.observeT, "observe", "stripObserve"};
         case Mode::Member:
             return isJoined() ? BannerStyle{t.joinB, t.joinBd, t.joinT, "join", "strip"}
                               : BannerStyle{t.repB, t.repBd, t.repT, "join", "stripQuiet"};
@@ -291,7 +289,7 @@ QString ConnectionBanner::metricsText() const {
         case Mode::Inactive:
             break;
     }
-    return tr("health score %1").arg(QStringLiteral("<b>%1</b>").arg(m_status.healthScore()));
+    return tr("Health score: %1").arg(QStringLiteral("<b>%1</b>").arg(m_status.healthScore()));
 }
 
 QString ConnectionBanner::metricsTooltip() const {
@@ -299,7 +297,7 @@ QString ConnectionBanner::metricsTooltip() const {
         case Mode::ObserveTcp:
         case Mode::Observe:
             return tr(
-                "Members that have answered, and the age of the oldest of their last answers");
+                "Number of responding nodes and the age of the least recently updated member list");
         case Mode::Simulation:
         case Mode::LiveLab:
             return {};
@@ -307,7 +305,9 @@ QString ConnectionBanner::metricsTooltip() const {
         case Mode::Inactive:
             break;
     }
-    return tr("0 is healthy; higher means our own probes were late or unanswered");
+    return tr(
+        "Health score of the local node. 0 is healthy. Higher values mean that its probes were "
+        "acknowledged late or not at all.");
 }
 
 void ConnectionBanner::fitDescription() {
@@ -346,7 +346,8 @@ void ConnectionBanner::refresh() {
     m_modeLabel->setText(modeLabel());
     m_production->setText(tr("PRODUCTION"));
     m_production->setAccessibleName(m_production->text());
-    m_production->setToolTip(tr("This profile is marked production: sending asks first"));
+    m_production->setToolTip(
+        tr("This profile is marked as production. Sending requires confirmation."));
     m_production->setVisible(m_isProduction && now != Mode::Inactive);
     const bool onStrong = qstrcmp(current.tone, "strip") == 0;
     setStyleProperty(*m_production, "tone",
@@ -369,10 +370,9 @@ void ConnectionBanner::refresh() {
     m_sendToggle->setVisible(now == Mode::Member && isJoined());
     m_sendToggle->setText(m_sendToggle->isChecked() ? tr("Sending allowed") : tr("Allow sending"));
     m_sendToggle->setAccessibleName(m_sendToggle->text());
-    m_sendToggle->setToolTip(
-        m_sendToggle->isChecked()
-            ? tr("Messages leave this window when you send them. Press to lock.")
-            : tr("Sending is locked. Press to allow it for this session."));
+    m_sendToggle->setToolTip(m_sendToggle->isChecked()
+                                 ? tr("Sending is allowed. Click to lock it.")
+                                 : tr("Sending is locked. Click to allow it for this session."));
     setAccessibleName(m_modeLabel->text() + QLatin1Char(' ') + m_status.nodeName());
     m_modeLabel->setAccessibleName(m_modeLabel->text());
     update();

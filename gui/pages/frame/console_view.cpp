@@ -160,7 +160,7 @@ void ConsoleView::complete() {
     const ConsoleCompletion found = m_completer ? m_completer(line) : ConsoleCompletion();
     const QStringList& candidates = found.candidates;
     if (candidates.isEmpty()) {
-        m_candidates->setText(tr("Nothing completes this."));
+        m_candidates->setText(tr("No completions"));
         m_candidates->show();
         return;
     }
@@ -189,7 +189,8 @@ void ConsoleView::retranslate() {
     setAccessibleName(tr("Console"));
     m_log->setAccessibleName(tr("Console log"));
     m_input->setAccessibleName(tr("Command"));
-    m_input->setPlaceholderText(tr("A command, such as members or help; Tab completes"));
+    m_input->setPlaceholderText(
+        tr("Enter a command, e.g. members or help. Press Tab to complete."));
     m_candidates->setAccessibleName(tr("Completions"));
     m_prompt->setAccessibleName(tr("Prompt"));
 }

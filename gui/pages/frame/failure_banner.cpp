@@ -91,20 +91,20 @@ void FailureBanner::refresh() {
         m_panel->showFinding(*failure);
     }
     m_retry->setText(tr("Retry"));
-    m_retry->setToolTip(tr("Tries the contact again now"));
-    m_diagnose->setText(m_diagnosing ? tr("Examining…") : tr("Diagnose"));
+    m_retry->setToolTip(tr("Retry the connection now"));
+    m_diagnose->setText(m_diagnosing ? tr("Diagnosing…") : tr("Diagnose"));
     m_diagnose->setEnabled(!m_diagnosing);
-    m_diagnose->setToolTip(m_diagnosing ? tr("An examination is under way")
-                                        : tr("Examines the contact again"));
+    m_diagnose->setToolTip(m_diagnosing ? tr("A diagnosis is in progress")
+                                        : tr("Diagnose the connection again"));
     m_connect->setText(tr("Connect…"));
-    m_connect->setToolTip(tr("Opens the connection, to change or replace it"));
+    m_connect->setToolTip(tr("Edit the connection settings or connect to another cluster"));
     for (QPushButton* button : {m_retry, m_diagnose, m_connect}) {
         button->setAccessibleName(button->text());
         button->setAccessibleDescription(button->toolTip());
     }
     m_dismiss->setToolTip(tr("Dismiss"));
-    m_dismiss->setAccessibleName(tr("Dismiss this failure"));
-    setAccessibleName(tr("Failed contact"));
+    m_dismiss->setAccessibleName(tr("Dismiss this error"));
+    setAccessibleName(tr("Connection error"));
     setVisible(failure != nullptr && !(failure->text == m_dismissed));
     m_scroll->updateGeometry();
 }

@@ -59,9 +59,9 @@ QFont headlineFont(Level level) {
 QString targetIconName(Target target) {
     switch (target) {
         case Target::MemberViews:
-            return QStringLiteral("beliefs");
+            return QStringLiteral("member-views");
         case Target::Connectivity:
-            return QStringLiteral("links");
+            return QStringLiteral("connectivity");
         case Target::Findings:
             return QStringLiteral("findings");
         case Target::Nodes:
@@ -97,9 +97,9 @@ QSize HeadlineBar::sizeHint() const {
 QString HeadlineBar::targetPageName() const {
     switch (m_model.headline().targetPage()) {
         case Target::MemberViews:
-            return tr("Beliefs");
+            return tr("Member views");
         case Target::Connectivity:
-            return tr("Links");
+            return tr("Connectivity");
         case Target::Findings:
             return tr("Findings");
         case Target::Nodes:
@@ -113,11 +113,13 @@ void HeadlineBar::refresh() {
     const QString fullText =
         QStringList{headline.text(), headline.timeText()}.join(QLatin1Char(' '));
     setVisible(headline.isKnown());
-    setAccessibleName(
-        headline.isKnown()
-            ? tr("%1: %2", "how grave, what").arg(headline.levelLabel(), fullText.trimmed())
-            : tr("Nothing is known of the cluster yet"));
-    setAccessibleDescription(tr("Press to see it in %1").arg(targetPageName()));
+    // The headline of a healthy cluster already starts with its level.
+    const QString labeled =
+        fullText.startsWith(headline.levelLabel())
+            ? fullText.trimmed()
+            : tr("%1: %2", "severity, headline").arg(headline.levelLabel(), fullText.trimmed());
+    setAccessibleName(headline.isKnown() ? labeled : tr("No cluster data yet"));
+    setAccessibleDescription(tr("Open the %1 page").arg(targetPageName()));
     setToolTip(
         TextFormat::toolTip(fullText.trimmed() + QLatin1Char('\n') + accessibleDescription()));
     placeAcknowledgeButton();

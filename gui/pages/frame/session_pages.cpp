@@ -143,7 +143,7 @@ void SessionPages::setConsoleOpen(bool open) {
 }
 
 void SessionPages::retranslate() {
-    m_stack->setAccessibleName(tr("Views"));
+    m_stack->setAccessibleName(tr("Pages"));
     m_consoleButton->setText(tr("Console"));
     m_consoleButton->setToolTip(tr("Open the console (Ctrl+`)"));
     m_consoleButton->setAccessibleName(tr("Open the console"));

@@ -106,26 +106,29 @@ void SideBarItem::paintBadge(QPainter& painter, const QRect& box) const {
 }
 
 SideBar::SideBar(QWidget* parent) : QFrame(parent) {
-    setObjectName(QStringLiteral("viewRail"));
-    setProperty("panel", QStringLiteral("rail"));
+    setObjectName(QStringLiteral("sideBar"));
+    setProperty("panel", QStringLiteral("sideBar"));
     m_clusterTitle =
-        makeLabel(this, QStringLiteral("railWatch"), TypeRole::TinyStrong, "secondary");
+        makeLabel(this, QStringLiteral("sideBarCluster"), TypeRole::TinyStrong, "secondary");
     m_activityTitle =
-        makeLabel(this, QStringLiteral("railWire"), TypeRole::TinyStrong, "secondary");
-    m_learnTitle = makeLabel(this, QStringLiteral("railLearn"), TypeRole::TinyStrong, "secondary");
+        makeLabel(this, QStringLiteral("sideBarActivity"), TypeRole::TinyStrong, "secondary");
+    m_learnTitle =
+        makeLabel(this, QStringLiteral("sideBarLearn"), TypeRole::TinyStrong, "secondary");
     // Use an indent, because a hidden label loses its margins when the style sheet changes.
     for (QLabel* title : {m_clusterTitle, m_activityTitle, m_learnTitle}) {
         title->setIndent(16);
         title->setMinimumHeight(scaled(kSectionTitleHeight));
         title->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     }
-    m_items << new SideBarItem(QStringLiteral("railNodes"), QStringLiteral("nodes"), this)
-            << new SideBarItem(QStringLiteral("railBeliefs"), QStringLiteral("beliefs"), this)
-            << new SideBarItem(QStringLiteral("railLinks"), QStringLiteral("links"), this)
-            << new SideBarItem(QStringLiteral("railFindings"), QStringLiteral("findings"), this)
-            << new SideBarItem(QStringLiteral("railEvents"), QStringLiteral("events"), this)
-            << new SideBarItem(QStringLiteral("railMessages"), QStringLiteral("messages"), this)
-            << new SideBarItem(QStringLiteral("railLab"), QStringLiteral("lab"), this);
+    m_items << new SideBarItem(QStringLiteral("sideBarNodes"), QStringLiteral("nodes"), this)
+            << new SideBarItem(QStringLiteral("sideBarMemberViews"), QStringLiteral("member-views"),
+                               this)
+            << new SideBarItem(QStringLiteral("sideBarConnectivity"),
+                               QStringLiteral("connectivity"), this)
+            << new SideBarItem(QStringLiteral("sideBarFindings"), QStringLiteral("findings"), this)
+            << new SideBarItem(QStringLiteral("sideBarEvents"), QStringLiteral("events"), this)
+            << new SideBarItem(QStringLiteral("sideBarMessages"), QStringLiteral("messages"), this)
+            << new SideBarItem(QStringLiteral("sideBarLab"), QStringLiteral("lab"), this);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 8, 0, 8);
     column->setSpacing(1);
@@ -192,12 +195,12 @@ void SideBar::setCompact(bool compact) {
 }
 
 void SideBar::retranslate() {
-    setAccessibleName(tr("Views"));
-    m_clusterTitle->setText(tr("Watch"));
-    m_activityTitle->setText(tr("Wire"));
+    setAccessibleName(tr("Pages"));
+    m_clusterTitle->setText(tr("Cluster"));
+    m_activityTitle->setText(tr("Activity"));
     m_learnTitle->setText(tr("Learn"));
-    const QStringList names{tr("Nodes"),  tr("Beliefs"),  tr("Links"), tr("Findings"),
-                            tr("Events"), tr("Messages"), tr("Lab")};
+    const QStringList names{tr("Nodes"),  tr("Member views"), tr("Connectivity"), tr("Findings"),
+                            tr("Events"), tr("Messages"),     tr("Lab")};
     for (int i = 0; i < m_items.size(); ++i) {
         m_items[i]->setText(names[i]);
         m_items[i]->setAccessibleName(names[i]);

@@ -34,7 +34,7 @@ StatusLine::StatusLine(const SessionStatus& status, const NodeTableModel& nodes,
     const auto label = [this](const char* name) {
         return makeLabel(this, QLatin1String(name), TypeRole::Small, "secondary");
     };
-    m_connection = label("statusWho");
+    m_connection = label("statusLocalNode");
     m_count = label("statusCount");
     m_traffic = label("statusFlow");
     m_lost = label("statusLost");
@@ -74,8 +74,8 @@ QString StatusLine::connectionText() const {
     }
     if (m_status.lab() == LabKind::Simulation && m_status.phase() == Phase::Joined) {
         return m_status.nodeName().isEmpty()
-                   ? tr("simulation, seen by everybody")
-                   : tr("simulation, seen by %1").arg(m_status.nodeName());
+                   ? tr("Simulation, combined view")
+                   : tr("Simulation, view from %1").arg(m_status.nodeName());
     }
     switch (m_status.phase()) {
         case Phase::Offline:
@@ -84,58 +84,59 @@ QString StatusLine::connectionText() const {
             return tr("Disconnected");
         case Phase::Observing:
             return m_status.connectionLostSince() > 0
-                       ? tr("no member answers")
-                       : tr("reading from %n member(s)", nullptr, m_status.observerCount());
+                       ? tr("No nodes responding")
+                       : tr("Polling %n node(s)", nullptr, m_status.observerCount());
         case Phase::Starting:
             if (m_status.isObserving()) {
-                return tr("asking for a first answer");
+                return tr("Waiting for a response");
             }
-            return tr("joining as %1").arg(m_status.nodeName());
+            return tr("Joining as %1").arg(m_status.nodeName());
         case Phase::Leaving:
-            return tr("leaving");
+            return tr("Leaving");
         case Phase::Joined:
             break;
     }
     if (m_status.nodeName().isEmpty()) {
-        return tr("seen by everybody");
+        return tr("Combined view");
     }
-    return m_status.isMember() ? tr("member %1 at %2").arg(m_status.nodeName(), m_status.address())
-                               : nonMemberText();
+    return m_status.isMember()
+               ? tr("Joined as %1 (%2)").arg(m_status.nodeName(), m_status.address())
+               : nonMemberText();
 }
 
 /// Returns the status text for a local node that is running but is not a cluster member.
 QString StatusLine::nonMemberText() const {
     switch (m_status.connectionState().kind) {
         case events::ConnectionState::Kind::Refused:
-            return tr("not a member");
+            return tr("Not a cluster member");
         case events::ConnectionState::Kind::Offline:
-            return tr("no network");
+            return tr("No network");
         case events::ConnectionState::Kind::Leaving:
-            return tr("leaving");
+            return tr("Leaving");
         case events::ConnectionState::Kind::Left:
             return tr("Disconnected");
         default:
-            return tr("joining as %1").arg(m_status.nodeName());
+            return tr("Joining as %1").arg(m_status.nodeName());
     }
 }
 
 QString StatusLine::clusterText() const {
     if (m_status.lab() == LabKind::Simulation) {
-        return tr("deterministic: same seed, same run");
+        return tr("Reproducible with the same random seed");
     }
     if (m_status.phase() == SessionStatus::Phase::Joined &&
         m_status.connectionState().kind == events::ConnectionState::Kind::Connecting) {
-        return tr("no member has answered yet");
+        return tr("No response yet");
     }
     QStringList parts;
     if (m_status.app() == QLatin1String("serf")) {
-        parts << tr("Serf dialect");
+        parts << tr("Serf");
     } else if (m_status.app() == QLatin1String("alertmanager")) {
-        parts << tr("Alertmanager’s state");
+        parts << tr("Alertmanager");
     } else if (m_status.app() == QLatin1String("dskit")) {
-        parts << tr("dskit, as in Loki and Mimir");
+        parts << tr("dskit (e.g. Loki, Mimir)");
     } else if (m_status.app() != QLatin1String("auto")) {
-        parts << tr("plain memberlist");
+        parts << tr("Plain memberlist");
     }
     parts << (m_status.label().isEmpty() ? tr("no label") : tr("label “%1”").arg(m_status.label()));
     parts << (m_status.encrypted() ? tr("encrypted") : tr("not encrypted"));
@@ -145,11 +146,11 @@ QString StatusLine::clusterText() const {
 QString StatusLine::trafficText() const {
     const SessionStatus::TrafficRate flow = m_status.trafficRate();
     if (m_status.isObserving()) {
-        return tr("in %1/s, out %2/s")
+        return tr("In %1/s, out %2/s")
             .arg(TextFormat::size(qRound64(flow.in)), TextFormat::size(qRound64(flow.out)));
     }
     const QLocale locale;
-    return tr("in %1, out %2 packets/s")
+    return tr("In %1, out %2 packets/s")
         .arg(locale.toString(qRound(flow.in)), locale.toString(qRound(flow.out)));
 }
 
@@ -159,10 +160,11 @@ void StatusLine::refresh() {
     m_connection->setText(connectionText());
     m_count->setText(tr("%n node(s)", nullptr, m_nodes.totalCount()));
     m_traffic->setText(trafficText());
-    m_lost->setText(tr("dropped %1, rejected %2")
+    m_lost->setText(tr("Dropped %1, rejected %2")
                         .arg(locale.toString(qulonglong(m_status.dropped())),
                              locale.toString(qulonglong(m_status.rejected()))));
-    m_lost->setToolTip(tr("Reports lost on the way to the screen, and packets we did not accept"));
+    m_lost->setToolTip(tr(
+        "Events dropped before they could be displayed, and incoming packets that were rejected"));
     m_cluster->setText(clusterText());
     for (QLabel* label : {m_count, m_traffic, m_lost, m_cluster}) {
         label->setVisible(known);

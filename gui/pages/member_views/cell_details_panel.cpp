@@ -66,18 +66,18 @@ private:
 }  // namespace
 
 CellDetailsPanel::CellDetailsPanel(QWidget* parent) : QFrame(parent) {
-    setObjectName(QStringLiteral("beliefPanel"));
+    setObjectName(QStringLiteral("viewPanel"));
     setProperty("panel", QStringLiteral("side"));
     setFixedWidth(kDetailsPanelWidth);
-    auto* bar = makePanel(this, QStringLiteral("beliefPanelBar"), "dockTitle");
+    auto* bar = makePanel(this, QStringLiteral("viewPanelBar"), "dockTitle");
     setScaledHeight(*bar, kPanelTitleHeight);
-    m_title = makeLabel(bar, QStringLiteral("beliefPanelTitle"), TypeRole::Heading);
+    m_title = makeLabel(bar, QStringLiteral("viewPanelTitle"), TypeRole::Heading);
     auto* barRow = new QHBoxLayout(bar);
     barRow->setContentsMargins(12, 0, 12, 0);
     barRow->addWidget(m_title);
     auto* body = new QWidget;
-    body->setObjectName(QStringLiteral("beliefPanelBody"));
-    m_hint = makeLabel(body, QStringLiteral("beliefHint"), TypeRole::Body, "secondary");
+    body->setObjectName(QStringLiteral("viewPanelBody"));
+    m_hint = makeLabel(body, QStringLiteral("viewHint"), TypeRole::Body, "secondary");
     m_hint->setWordWrap(true);
     auto* column = new QVBoxLayout(body);
     column->setContentsMargins(12, 14, 12, 12);
@@ -88,7 +88,7 @@ CellDetailsPanel::CellDetailsPanel(QWidget* parent) : QFrame(parent) {
     column->addWidget(makeHairline(body));
     column->addWidget(makeLegend());
     column->addStretch(1);
-    QScrollArea* scroll = makeScrollArea(this, QStringLiteral("beliefPanelScroll"), body);
+    QScrollArea* scroll = makeScrollArea(this, QStringLiteral("viewPanelScroll"), body);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(1, 0, 0, 0);
     layout->setSpacing(0);
@@ -99,27 +99,26 @@ CellDetailsPanel::CellDetailsPanel(QWidget* parent) : QFrame(parent) {
 
 QWidget* CellDetailsPanel::makeCell() {
     auto* cell = new QWidget(this);
-    cell->setObjectName(QStringLiteral("beliefCell"));
-    m_pair = makeLabel(cell, QStringLiteral("beliefPair"), TypeRole::Title);
+    cell->setObjectName(QStringLiteral("viewCell"));
+    m_pair = makeLabel(cell, QStringLiteral("viewPair"), TypeRole::Title);
     m_pair->setWordWrap(true);
     m_pair->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_glyph = new GlyphLabel(Glyph::Unknown, 14, cell);
-    m_state = makeLabel(cell, QStringLiteral("beliefWord"));
-    m_grid = new PropertyGrid(cell, QStringLiteral("beliefFacts"),
-                              {QStringLiteral("beliefSince"), QStringLiteral("beliefAnswered"),
-                               QStringLiteral("beliefItself"), QStringLiteral("beliefFirst"),
-                               QStringLiteral("beliefAccusers"), QStringLiteral("beliefAgree"),
-                               QStringLiteral("beliefPartial")});
+    m_state = makeLabel(cell, QStringLiteral("viewCaption"));
+    m_grid = new PropertyGrid(cell, QStringLiteral("viewFacts"),
+                              {QStringLiteral("viewSince"), QStringLiteral("viewResponded"),
+                               QStringLiteral("viewSelfReported"), QStringLiteral("viewFirst"),
+                               QStringLiteral("viewSuspectedBy"), QStringLiteral("viewAgree"),
+                               QStringLiteral("viewPartial")});
     m_banner = new QFrame(cell);
-    m_banner->setObjectName(QStringLiteral("beliefBanner"));
+    m_banner->setObjectName(QStringLiteral("viewBanner"));
     m_banner->setProperty("banner", QStringLiteral("info"));
-    m_explanation = makeLabel(m_banner, QStringLiteral("beliefMeaning"));
+    m_explanation = makeLabel(m_banner, QStringLiteral("viewMeaning"));
     m_explanation->setWordWrap(true);
     auto* inside = new QVBoxLayout(m_banner);
     inside->setContentsMargins(10, 8, 10, 8);
     inside->addWidget(m_explanation);
-    m_showNode =
-        makeButton(cell, QStringLiteral("beliefShowNode"), nullptr, QStringLiteral("nodes"));
+    m_showNode = makeButton(cell, QStringLiteral("viewShowNode"), nullptr, QStringLiteral("nodes"));
     connect(m_showNode, &QPushButton::clicked, this, [this] {
         if (m_facts) {
             // Emit a copy, because showing the node may replace m_facts.
@@ -143,8 +142,8 @@ QWidget* CellDetailsPanel::makeCell() {
 
 QWidget* CellDetailsPanel::makeLegend() {
     auto* legend = new QWidget(this);
-    legend->setObjectName(QStringLiteral("beliefKey"));
-    m_legendTitle = makeLabel(legend, QStringLiteral("beliefKeyTitle"), TypeRole::Heading);
+    legend->setObjectName(QStringLiteral("viewKey"));
+    m_legendTitle = makeLabel(legend, QStringLiteral("viewKeyTitle"), TypeRole::Heading);
     auto* column = new QVBoxLayout(legend);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(6);
@@ -156,7 +155,7 @@ QWidget* CellDetailsPanel::makeLegend() {
         new LegendMark(LegendMark::Missing, legend), new LegendMark(LegendMark::Changed, legend),
         new LegendMark(LegendMark::Box, legend)};
     for (QWidget* mark : marks) {
-        m_legendLabels << makeLabel(legend, QStringLiteral("beliefKeyWord"));
+        m_legendLabels << makeLabel(legend, QStringLiteral("viewKeyCaption"));
         m_legendLabels.last()->setWordWrap(true);
         auto* row = new QHBoxLayout;
         row->setSpacing(12);
@@ -183,8 +182,8 @@ void CellDetailsPanel::showFacts() {
     const auto ago = [this](qint64 at) {
         return tr("%1, %2 ago").arg(TextFormat::timeOfDay(at), TextFormat::duration(m_now - at));
     };
-    m_pair->setText(facts.isSelf ? tr("%1 about itself").arg(facts.observer)
-                                 : tr("%1 about %2").arg(facts.observer, facts.node));
+    m_pair->setText(facts.isSelf ? tr("%1 (self-reported)").arg(facts.observer)
+                                 : tr("%2 as reported by %1").arg(facts.observer, facts.node));
     m_glyph->setGlyph(facts.cell.listed ? glyphOf(toMemberState(facts.cell.state))
                                         : Glyph::Unknown);
     m_state->setText(MemberViewsText::describeCell(facts.cell));
@@ -193,35 +192,35 @@ void CellDetailsPanel::showFacts() {
                    : facts.cell.sinceIsUpperBound
                        ? TextFormat::startTime(facts.since, /*isBound=*/true)
                        : ago(facts.since));
-    m_grid->setRow(LastResponse, tr("Answered"), ago(facts.answeredAt));
-    m_grid->setRow(SelfReported, tr("Itself says"),
+    m_grid->setRow(LastResponse, tr("Last response"), ago(facts.answeredAt));
+    m_grid->setRow(SelfReported, tr("Self-reported"),
                    facts.selfReported && !facts.isSelf
                        ? MemberViewsText::describeCell(*facts.selfReported)
                        : QString());
-    m_grid->setRow(FirstReported, tr("Noticed first"), MemberViewsText::describeFirstReport(facts));
-    m_grid->setRow(SuspectedBy, tr("Accused by"), TextFormat::list(facts.suspectedBy));
-    m_grid->setRow(Agree, tr("Agree"), tr("%1 of %2").arg(facts.agreeing).arg(facts.observers));
+    m_grid->setRow(FirstReported, tr("First report"), MemberViewsText::describeFirstReport(facts));
+    m_grid->setRow(SuspectedBy, tr("Suspected by"), TextFormat::list(facts.suspectedBy));
+    m_grid->setRow(Agree, tr("Agreement"), tr("%1 of %2").arg(facts.agreeing).arg(facts.observers));
     m_grid->setRow(Partial, tr("Partial"), facts.partialReason);
     m_explanation->setText(MemberViewsText::explainCell(facts));
     m_banner->setVisible(!m_explanation->text().isEmpty());
 }
 
 void CellDetailsPanel::retranslate() {
-    setAccessibleName(tr("The chosen belief"));
-    m_title->setText(tr("Cell"));
-    m_hint->setText(tr("Choose a cell to read who believes what of whom."));
-    m_showNode->setText(tr("Show the node"));
-    m_showNode->setAccessibleName(tr("Show the observed node among the nodes"));
-    m_legendTitle->setText(tr("Key"));
-    const QStringList labels{tr("alive, quiet on purpose"),
+    setAccessibleName(tr("Cell details"));
+    m_title->setText(tr("Details"));
+    m_hint->setText(tr("Select a cell for details."));
+    m_showNode->setText(tr("Show node"));
+    m_showNode->setAccessibleName(tr("Show the node on the Nodes page"));
+    m_legendTitle->setText(tr("Legend"));
+    const QStringList labels{tr("alive"),
                              MemberViewsText::stateLabel(poller::ReportedState::Suspect),
                              MemberViewsText::stateLabel(poller::ReportedState::Dead),
                              MemberViewsText::stateLabel(poller::ReportedState::Left),
-                             tr("the observer itself"),
+                             tr("observer's own entry"),
                              tr("not listed"),
-                             tr("missing from a partial answer (*)"),
-                             tr("changed since the answer before"),
-                             tr("island: observers that agree")};
+                             tr("missing from a partial response (*)"),
+                             tr("changed since the previous response"),
+                             tr("partition group")};
     for (int i = 0; i < m_legendLabels.size(); ++i) {
         m_legendLabels[i]->setText(labels[i]);
     }

@@ -40,7 +40,7 @@ void fillTint(QPainter& painter, const QRect& cell, const QColor& tint) {
 
 MemberViewsMatrix::MemberViewsMatrix(const MemberViewsModel& model, QWidget* parent)
     : MatrixView(parent), m_model(model) {
-    setObjectName(QStringLiteral("beliefsMatrix"));
+    setObjectName(QStringLiteral("memberViewsMatrix"));
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this,
             [this] { m_markCache.clear(); });
     connect(this, &MatrixView::cellSelected, this, [this](int row, int column) {
@@ -91,14 +91,14 @@ void MemberViewsMatrix::syncWithModel() {
 }
 
 QString MemberViewsMatrix::cellText(int row, int column) const {
-    QString text = tr("%1 about %2: %3")
+    QString text = tr("%2 as reported by %1: %3")
                        .arg(m_model.columnName(column), m_model.rowName(row),
                             MemberViewsText::describeCell(m_model.cell(row, column)));
     if (m_model.hasChanged(row, column)) {
-        text += QLatin1Char('\n') + tr("changed between its last two answers");
+        text += QLatin1Char('\n') + tr("Changed since the previous response");
     }
     if (const QString reason = m_model.partialReason(column); !reason.isEmpty()) {
-        text += QLatin1Char('\n') + tr("partial answer: %1").arg(reason);
+        text += QLatin1Char('\n') + tr("Partial response: %1").arg(reason);
     }
     return text;
 }
@@ -206,7 +206,7 @@ void MemberViewsMatrix::paintEntry(QPainter& painter, const QRect& cell, int row
 
 QString MemberViewsMatrix::rowNote(int row) const {
     const diagnosis::MemberStatus& member = m_model.member(row);
-    return tr("%1 %2/%3", "verdict, observers that agree, of all")
+    return tr("%1 %2/%3", "verdict, agreeing observers, total observers")
         .arg(TextFormat::stateLabel(toMemberState(member.nodeVerdict())))
         .arg(member.agreeing())
         .arg(member.voters());
@@ -240,7 +240,7 @@ void MemberViewsMatrix::paintOverlay(QPainter& painter) {
         const int title = scaled(kGroupTitleHeight);
         painter.drawText(QRect(first.left(), first.top() - title, viewport()->width(), title - 4),
                          Qt::AlignLeft | Qt::AlignVCenter,
-                         tr("Island %1: %n observer(s)", nullptr, group.columns).arg(number));
+                         tr("Group %1: %n node(s)", nullptr, group.columns).arg(number));
     }
     painter.restore();
 }

@@ -35,8 +35,8 @@ protected:
     QString rowNote(int row) const override;
     QString columnNote(int column) const override;
     QColor rowNoteColor(int row) const override;
-    QString rowNoteTitle() const override { return tr("verdict"); }
-    QString columnNoteTitle() const override { return tr("answer age, s"); }
+    QString rowNoteTitle() const override { return tr("Verdict"); }
+    QString columnNoteTitle() const override { return tr("Data age (s)"); }
     void paintOverlay(QPainter& painter) override;
     /// Large enough for a state mark and an incarnation number.
     QSize maxCellSize() const override { return {72, 30}; }

@@ -25,24 +25,24 @@ constexpr int kToolBarHeight = 40;
 
 MemberViewsPage::MemberViewsPage(MemberViewsModel& model, QWidget* parent)
     : QWidget(parent), m_model(model) {
-    setObjectName(QStringLiteral("beliefsView"));
+    setObjectName(QStringLiteral("memberViewsView"));
     auto* left = new QWidget(this);
-    left->setObjectName(QStringLiteral("beliefsLeft"));
+    left->setObjectName(QStringLiteral("memberViewsLeft"));
     m_matrix = new MemberViewsMatrix(model, left);
     m_stack = new QStackedWidget(left);
-    m_stack->setObjectName(QStringLiteral("beliefsStack"));
+    m_stack->setObjectName(QStringLiteral("memberViewsStack"));
     m_stack->addWidget(makeEmpty());
     m_stack->addWidget(m_matrix);
     auto* column = makeColumn(left);
     column->addWidget(makeBar());
     column->addWidget(m_stack, 1);
-    m_caption = makeLabel(left, QStringLiteral("beliefsCaption"), TypeRole::Title);
+    m_caption = makeLabel(left, QStringLiteral("memberViewsCaption"), TypeRole::Title);
     m_caption->setWordWrap(true);
     m_caption->setContentsMargins(12, 8, 12, 8);
     m_caption->hide();
     column->addWidget(m_caption);
-    QFrame* footer = makePanel(left, QStringLiteral("beliefsFoot"), "foot");
-    m_progress = makeLabel(footer, QStringLiteral("sweepProgress"), TypeRole::Small, "secondary");
+    QFrame* footer = makePanel(left, QStringLiteral("memberViewsFooter"), "foot");
+    m_progress = makeLabel(footer, QStringLiteral("pollProgress"), TypeRole::Small, "secondary");
     auto* line = new QHBoxLayout(footer);
     line->setContentsMargins(12, 5, 12, 5);
     line->addWidget(m_progress);
@@ -62,12 +62,12 @@ MemberViewsPage::MemberViewsPage(MemberViewsModel& model, QWidget* parent)
 }
 
 QWidget* MemberViewsPage::makeBar() {
-    auto* bar = makePanel(this, QStringLiteral("beliefsBar"), "bar");
+    auto* bar = makePanel(this, QStringLiteral("memberViewsBar"), "bar");
     setScaledHeight(*bar, kToolBarHeight);
-    m_modes = makeSegments(bar, QStringLiteral("beliefMode"), 3);
+    m_modes = makeSegments(bar, QStringLiteral("viewMode"), 3);
     m_disagreementsOnly = new QCheckBox(bar);
     m_disagreementsOnly->setObjectName(QStringLiteral("disagreementsOnly"));
-    m_pollButton = makeButton(bar, QStringLiteral("sweepAgain"), nullptr, QStringLiteral("peek"));
+    m_pollButton = makeButton(bar, QStringLiteral("pollAgain"), nullptr, QStringLiteral("observe"));
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(12, 0, 12, 0);
     row->setSpacing(0);
@@ -87,8 +87,8 @@ QWidget* MemberViewsPage::makeBar() {
 }
 
 QWidget* MemberViewsPage::makeEmpty() {
-    const EmptyPage empty = makeEmptyPage(this, QStringLiteral("beliefs"),
-                                          QStringLiteral("emptySweep"), QStringLiteral("peek"));
+    const EmptyPage empty = makeEmptyPage(this, QStringLiteral("memberViews"),
+                                          QStringLiteral("emptyPoll"), QStringLiteral("observe"));
     m_empty = empty.message;
     m_emptyPollButton = empty.button;
     connect(m_emptyPollButton, &QPushButton::clicked, this, &MemberViewsPage::pollRequested);
@@ -192,28 +192,27 @@ void MemberViewsPage::showFacts() {
 }
 
 void MemberViewsPage::retranslate() {
-    setAccessibleName(tr("Beliefs"));
-    m_matrix->setAccessibleName(tr("Beliefs: rows are observed members, columns observers"));
+    setAccessibleName(tr("Member views"));
+    m_matrix->setAccessibleName(tr("Member views (rows are nodes, columns are observers)"));
     const QStringList modes{tr("State"), tr("Incarnation"), tr("Metadata")};
     for (int i = 0; i < m_modes.size(); ++i) {
         m_modes[i]->setText(modes[i]);
-        m_modes[i]->setAccessibleName(tr("Show in the cells: %1").arg(modes[i]));
+        m_modes[i]->setAccessibleName(tr("Cell content: %1").arg(modes[i]));
     }
     m_disagreementsOnly->setText(tr("Disagreements only"));
     m_disagreementsOnly->setAccessibleName(m_disagreementsOnly->text());
-    m_pollButton->setText(tr("Sweep again"));
-    m_pollButton->setAccessibleName(tr("Read the tables of all members again"));
-    m_pollButton->setToolTip(m_canPoll
-                                 ? m_pollButton->accessibleName()
-                                 : tr("There is no session with a cluster that could be asked."));
-    m_emptyPollButton->setText(tr("Peek at all members"));
+    m_pollButton->setText(tr("Refresh"));
+    m_pollButton->setAccessibleName(tr("Poll all nodes again"));
+    m_pollButton->setToolTip(m_canPoll ? m_pollButton->accessibleName()
+                                       : tr("Polling is not available in this session."));
+    m_emptyPollButton->setText(tr("Poll all nodes"));
     m_emptyPollButton->setAccessibleName(m_pollButton->accessibleName());
     m_emptyPollButton->setVisible(m_canPoll);
-    m_empty->setText(m_canPoll ? tr("No member has answered yet. Beliefs are read from the tables "
-                                    "that members hold.")
-                               : tr("Beliefs are read from the tables of all members. Connect "
-                                    "with Peek or Tap to see them; a member of the cluster only "
-                                    "knows its own."));
+    m_empty->setText(
+        m_canPoll
+            ? tr("No nodes have responded yet. This page compares the member lists of all nodes.")
+            : tr("This page compares the member lists of all nodes. Connect in Observe mode to "
+                 "fetch them. In Join mode, only the local node's member list is available."));
 }
 
 }  // namespace swimscope::gui

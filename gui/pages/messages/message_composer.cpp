@@ -67,7 +67,7 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("messageComposer"));
     setProperty("panel", QStringLiteral("bar"));
     QLabel* to = makeLabel(this, QStringLiteral("toLabel"), TypeRole::Body, "secondary");
-    m_deliveryLabel = makeLabel(this, QStringLiteral("howLabel"), TypeRole::Body, "secondary");
+    m_deliveryLabel = makeLabel(this, QStringLiteral("deliveryLabel"), TypeRole::Body, "secondary");
     QLabel* payload = makeLabel(this, QStringLiteral("payloadLabel"), TypeRole::Body, "secondary");
     to->setMinimumWidth(kLabelWidth);
     onLanguageChange(*this, [to, payload] {
@@ -125,7 +125,7 @@ QWidget* MessageComposer::makeTargetRow() {
     m_toNode->setObjectName(QStringLiteral("toNode"));
     m_toNode->setChecked(true);
     m_toAll = new QRadioButton(this);
-    m_toAll->setObjectName(QStringLiteral("toEveryone"));
+    m_toAll->setObjectName(QStringLiteral("toAllNodes"));
     m_nodes = new QComboBox(this);
     m_nodes->setObjectName(QStringLiteral("targetNode"));
     m_nodes->setMinimumWidth(200);
@@ -143,9 +143,9 @@ QWidget* MessageComposer::makeTargetRow() {
 
 QWidget* MessageComposer::makeDeliveryRow() {
     m_deliveryButtons = makeSegments(this, QStringLiteral("how"), 2);
-    m_deliveryHint = makeLabel(this, QStringLiteral("howHint"), TypeRole::Small, "secondary");
+    m_deliveryHint = makeLabel(this, QStringLiteral("deliveryHint"), TypeRole::Small, "secondary");
     m_deliveryHint->setContentsMargins(12, 0, 0, 0);
-    return makeRowWidget(this, QStringLiteral("howRow"),
+    return makeRowWidget(this, QStringLiteral("deliveryRow"),
                          {m_deliveryButtons[0], m_deliveryButtons[1], m_deliveryHint}, 0);
 }
 
@@ -160,7 +160,7 @@ QWidget* MessageComposer::makePayloadBox() {
     m_text->setMaximumHeight(kEditorHeight);
     m_text->installEventFilter(this);
     m_text->viewport()->setAutoFillBackground(false);
-    QFrame* footer = makePanel(editor, QStringLiteral("payloadFoot"), "editorFoot");
+    QFrame* footer = makePanel(editor, QStringLiteral("payloadFooter"), "editorFooter");
     m_errorLabel = makeLabel(footer, QStringLiteral("payloadVerdict"), TypeRole::Small, "hint");
     m_errorLabel->setWordWrap(true);
     m_size = makeLabel(footer, QStringLiteral("sizeMeter"), TypeRole::Small, "secondary");
@@ -344,17 +344,17 @@ QString MessageComposer::validationError() const {
     }
     const DeliveryMode delivery = deliveryMode();
     if (!m_toAll->isChecked() && m_nodes->currentText().isEmpty()) {
-        return tr("There is no other node to write to yet.");
+        return tr("There are no other nodes to send to.");
     }
     if (QString refusal = recipientError(); !refusal.isEmpty()) {
         return refusal;
     }
     if (delivery == DeliveryMode::Event && m_event->name().isEmpty()) {
-        return tr("A user event needs a name.");
+        return tr("Enter a name for the user event.");
     }
     const auto bytes = payload();
     if (!bytes) {
-        return tr("This is not hexadecimal: pairs of the digits 0-9 and a-f are expected.");
+        return tr("Invalid hex payload: expected pairs of digits (0-9, a-f).");
     }
     if (bytes->isEmpty() && delivery != DeliveryMode::Event) {
         return tr("The message is empty.");
@@ -365,33 +365,36 @@ QString MessageComposer::validationError() const {
 QString MessageComposer::tooLongError() const {
     switch (deliveryMode()) {
         case DeliveryMode::Gossip:
-            return tr("Gossip carries no message this long; send less, or to single nodes.");
+            return tr(
+                "The message is too large to broadcast. Shorten it or send it to individual "
+                "nodes.");
         case DeliveryMode::Event:
-            return tr("Serf refuses a user event this long; shorten its name or its payload.");
+            return tr("The user event exceeds Serf's size limit. Shorten the name or payload.");
         case DeliveryMode::Packet:
-            return tr("A packet this long is cut off on the way; send it reliably or send less.");
+            return tr(
+                "The message is too large for a UDP packet. Shorten it or use reliable delivery.");
         case DeliveryMode::Stream:
             break;
     }
-    return tr("Receivers close a stream this long; send less.");
+    return tr("The message exceeds the TCP message size limit. Shorten it.");
 }
 
 QString MessageComposer::formatSize(int bytes) const {
     const QString size = QLocale().toString(bytes);
     const DeliveryMode delivery = deliveryMode();
     if (delivery == DeliveryMode::Event) {
-        return tr("%1 of %2 B with name and header").arg(size, QLocale().toString(limit()));
+        return tr("%1 of %2 B (including name and header)").arg(size, QLocale().toString(limit()));
     }
     if (limits().bestEffort == 0) {
         return tr("%1 B").arg(size);
     }
     if (delivery == DeliveryMode::Packet || delivery == DeliveryMode::Gossip) {
-        return tr("%1 of %2 B, one packet").arg(size, QLocale().toString(limit()));
+        return tr("%1 of %2 B (one packet)").arg(size, QLocale().toString(limit()));
     }
     const QString maximum = QLocale().toString(limits().bestEffort);
     return bytes <= limits().bestEffort
-               ? tr("%1 B, also fits best effort (%2 B)").arg(size, maximum)
-               : tr("%1 B, too long for best effort (%2 B)").arg(size, maximum);
+               ? tr("%1 B (UDP limit: %2 B)").arg(size, maximum)
+               : tr("%1 B (exceeds the UDP limit of %2 B)").arg(size, maximum);
 }
 
 void MessageComposer::send() {
@@ -417,18 +420,18 @@ void MessageComposer::refresh() {
     const DeliveryMode delivery = deliveryMode();
     m_event->setVisible(delivery == DeliveryMode::Event);
     m_deliveryHint->parentWidget()->setVisible(delivery != DeliveryMode::Event);
-    m_deliveryLabel->setText(delivery == DeliveryMode::Event ? tr("Event") : tr("How"));
+    m_deliveryLabel->setText(delivery == DeliveryMode::Event ? tr("Event") : tr("Delivery"));
     const bool refused = !recipientError().isEmpty();
     m_event->setConsul(isConsulEvent());
     m_envelope->setVisible(delivery != DeliveryMode::Event);
     m_deliveryHint->setText(
-        refused                            ? tr("not accepted by the recipient")
-        : delivery == DeliveryMode::Stream ? tr("over TCP; arrives or says why not")
-        : delivery == DeliveryMode::Packet ? tr("one UDP packet; no receipt exists")
-        : m_envelope->isChecked() ? tr("gossip takes it to some; only Swimscope’s nodes pass it on")
-                                  : tr("gossip; memberlist does not forward it"));
+        refused                            ? tr("Not accepted by the recipient")
+        : delivery == DeliveryMode::Stream ? tr("Sent over TCP. Failures are reported.")
+        : delivery == DeliveryMode::Packet ? tr("Sent over UDP. Delivery is not confirmed.")
+        : m_envelope->isChecked() ? tr("Relayed only by Swimscope nodes. May not reach all nodes.")
+                                  : tr("Sent by gossip. Other nodes do not relay it."));
     m_deliveryHint->parentWidget()->setToolTip(m_deliveryHint->text());
-    m_unlock->setText(m_lock ? m_lock->unlockLabel : tr("Send a user event…"));
+    m_unlock->setText(m_lock ? m_lock->unlockLabel : tr("Send user event…"));
     m_unlock->setAccessibleName(m_unlock->text());
     m_unlock->setAccessibleDescription(error);
     m_unlock->setVisible(m_lock ? !m_lock->unlockLabel.isEmpty()
@@ -445,8 +448,10 @@ void MessageComposer::refresh() {
                      isInputError ? QStringLiteral("error") : QStringLiteral("secondary"));
     m_errorLabel->setText(error);
     m_send->setEnabled(error.isEmpty());
-    const QString recipient = everyone ? tr("everyone") : m_nodes->currentText();
-    m_send->setText(recipient.isEmpty() ? tr("Send") : tr("Send to %1").arg(recipient));
+    const QString recipient = m_nodes->currentText();
+    m_send->setText(everyone              ? tr("Send to all nodes")
+                    : recipient.isEmpty() ? tr("Send")
+                                          : tr("Send to %1").arg(recipient));
     m_send->setToolTip(error);
     m_send->setAccessibleName(m_send->text());
     m_send->setAccessibleDescription(error);
@@ -468,19 +473,19 @@ bool MessageComposer::eventFilter(QObject* watched, QEvent* event) {
 void MessageComposer::retranslate() {
     setAccessibleName(tr("New message"));
     m_toNode->setText(tr("One node"));
-    m_toAll->setText(tr("Everyone"));
-    m_nodes->setAccessibleName(tr("Node to write to"));
+    m_toAll->setText(tr("All nodes"));
+    m_nodes->setAccessibleName(tr("Recipient node"));
     m_deliveryButtons[0]->setText(tr("Reliable"));
     m_deliveryButtons[1]->setText(tr("Best effort"));
     m_format[0]->setText(tr("Text"));
     m_format[1]->setText(tr("Hex"));
     m_envelope->setText(tr("Envelope"));
     m_envelope->setToolTip(
-        tr("Add the sender, the time and an ID, which only Swimscope nodes decode. Without the "
-           "envelope the payload is sent byte for byte."));
+        tr("Add the sender, a timestamp and an ID. Only Swimscope nodes can decode the envelope. "
+           "Without it, the payload is sent unchanged."));
     m_envelope->setAccessibleDescription(m_envelope->toolTip());
-    m_text->setAccessibleName(tr("Payload of the message"));
-    m_text->setPlaceholderText(tr("What to send"));
+    m_text->setAccessibleName(tr("Message payload"));
+    m_text->setPlaceholderText(tr("Enter a message"));
     for (QAbstractButton* button :
          QList<QAbstractButton*>{m_toNode, m_toAll, m_deliveryButtons[0], m_deliveryButtons[1],
                                  m_format[0], m_format[1], m_envelope}) {

@@ -176,12 +176,12 @@ void MessagesPage::refresh() {
     // A truncated message cannot be resent, because its content would differ.
     const bool truncated = m_table->currentIndex().data(MessageLogModel::TruncatedRole).toBool();
     m_edit->setEnabled(m_table->selectionModel()->hasSelection() && !truncated);
-    m_edit->setToolTip(truncated ? tr("Only the beginning of this message was kept")
-                                 : tr("Copies the selected message into the fields above"));
+    m_edit->setToolTip(truncated ? tr("This message was truncated and cannot be resent")
+                                 : tr("Copy the selected message into the editor"));
     m_truncatedNote->setVisible(m_model.hasDroppedLines());
     m_empty->setVisible(m_model.rowCount() == 0);
-    m_empty->setText(m_filter->text().isEmpty() ? tr("Nothing sent or received yet.")
-                                                : tr("No message matches the filter."));
+    m_empty->setText(m_filter->text().isEmpty() ? tr("No messages yet.")
+                                                : tr("No messages match the filter."));
 }
 
 void MessagesPage::resizeEvent(QResizeEvent* event) {
@@ -193,11 +193,11 @@ void MessagesPage::retranslate() {
     setAccessibleName(tr("Messages"));
     m_title->setText(tr("History"));
     m_filter->setPlaceholderText(tr("Filter"));
-    m_filter->setAccessibleName(tr("Filter the history"));
-    m_truncatedNote->setText(tr("Older messages are no longer kept"));
+    m_filter->setAccessibleName(tr("Filter message history"));
+    m_truncatedNote->setText(tr("Older messages were discarded"));
     m_edit->setText(tr("Edit as new"));
-    m_edit->setAccessibleName(tr("Edit the selected message as a new one"));
-    m_table->setAccessibleName(tr("Messages in and out, oldest first"));
+    m_edit->setAccessibleName(tr("Edit the selected message as a new message"));
+    m_table->setAccessibleName(tr("Sent and received messages, oldest first"));
     refresh();
 }
 

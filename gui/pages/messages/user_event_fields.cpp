@@ -56,15 +56,16 @@ void UserEventFields::setHintVisible(bool visible) {
 
 void UserEventFields::retranslate() {
     setAccessibleName(tr("User event"));
-    m_name->setPlaceholderText(tr("Name, such as deploy"));
-    m_name->setAccessibleName(tr("Name of the user event"));
+    m_name->setPlaceholderText(tr("Name, e.g. deploy"));
+    m_name->setAccessibleName(tr("User event name"));
     m_coalesce->setText(tr("Coalesce"));
     m_coalesce->setAccessibleName(m_coalesce->text());
     m_coalesce->setToolTip(
-        tr("Of several events of this name in quick succession handlers get the last one only"));
+        tr("If several events with this name arrive in quick succession, handlers receive only the "
+           "last one"));
     m_coalesce->setAccessibleDescription(m_coalesce->toolTip());
-    m_hint->setText(m_consul ? tr("sent in Consul’s event envelope")
-                             : tr("agents call the handlers of this name and pass it on"));
+    m_hint->setText(m_consul ? tr("Sent in Consul's event format")
+                             : tr("Agents run matching handlers and relay the event"));
 }
 
 }  // namespace swimscope::gui

@@ -83,7 +83,7 @@ QWidget* NodeDetailsView::makeHeader() {
     m_summary->setWordWrap(true);
     auto* banner = new QFrame(header);
     banner->setObjectName(QStringLiteral("nodeBanner"));
-    m_statusText = makeLabel(banner, QStringLiteral("nodeSentence"));
+    m_statusText = makeLabel(banner, QStringLiteral("nodeMessage"));
     m_statusText->setTextFormat(Qt::RichText);
     m_statusText->setWordWrap(true);
     auto* inside = new QVBoxLayout(banner);
@@ -120,12 +120,12 @@ QWidget* NodeDetailsView::makeHistorySection() {
 }
 
 QWidget* NodeDetailsView::makeFooter() {
-    QFrame* footer = makePanel(this, QStringLiteral("nodeFoot"), "foot");
+    QFrame* footer = makePanel(this, QStringLiteral("nodeFooter"), "foot");
     m_ping = makeButton(footer, QStringLiteral("pingButton"), nullptr, QStringLiteral("send"));
     m_message = makeButton(footer, QStringLiteral("messageButton"));
     m_kill = makeButton(footer, QStringLiteral("killButton"), nullptr, QStringLiteral("kill"));
     m_disabledReason =
-        makeLabel(footer, QStringLiteral("nodeFootWhy"), TypeRole::Small, "secondary");
+        makeLabel(footer, QStringLiteral("nodeFooterHint"), TypeRole::Small, "secondary");
     m_disabledReason->setWordWrap(true);
     auto* column = new QVBoxLayout(footer);
     column->setContentsMargins(12, 10, 12, 10);
@@ -170,28 +170,28 @@ void NodeDetailsView::showRecord(const NodeRecord& record) {
     m_glyph->setAccessibleName(TextFormat::stateLabel(record.state()));
     m_name->setText(record.name);
     m_name->setToolTip(TextFormat::toolTip(record.name));
-    QStringList summary{record.address.isEmpty() ? tr("address not known") : record.address,
+    QStringList summary{record.address.isEmpty() ? tr("address unknown") : record.address,
                         stateText(record)};
     if (!record.isListedOnlyByApp()) {
         summary << tr("incarnation %1").arg(record.incarnation);
     }
     if (record.isLocal) {
-        summary << tr("this is us");
+        summary << tr("local node");
     }
     const std::vector<ReportedStateRow> reports = m_model.reportedStates(record.name);
     const bool isListed = std::any_of(
         reports.begin(), reports.end(),
         [](const ReportedStateRow& report) { return report.isResponding && report.listed; });
     if (record.observerCount() > 0) {
-        // If no observer lists the node any longer, "observers agree" would be misleading, so use a
+        // If no observer lists the node any longer, "nodes agree" would be misleading, so use a
         // separate text.
-        summary << (isListed ? tr("%1 of %2 observers agree")
+        summary << (isListed ? tr("%1 of %2 nodes agree")
                                    .arg(record.agreeingCount())
                                    .arg(record.observerCount())
-                             : tr("no observer lists it any more"));
+                             : tr("no longer listed by any node"));
     }
     if (const auto lostSince = m_model.connectionLostSince()) {
-        summary << tr("as of %1, nobody has answered since").arg(TextFormat::shortTime(*lostSince));
+        summary << tr("as of %1 (connection lost)").arg(TextFormat::shortTime(*lostSince));
     }
     m_summary->setText(summary.join(QStringLiteral("  ·  ")));
     showBanner(record);
@@ -211,8 +211,8 @@ void NodeDetailsView::showRecord(const NodeRecord& record) {
     }
     const bool polled = record.isPolled;
     const QString reason = !m_noSessionReason.isEmpty() ? m_noSessionReason
-                           : record.isLocal             ? tr("This is our own node")
-                           : polled ? tr("This session only reads: it sends nothing by hand")
+                           : record.isLocal             ? tr("Not available for the local node")
+                           : polled ? tr("Join the cluster to ping or send messages")
                                     : QString();
     for (QPushButton* button : {m_ping, m_message}) {
         const QString& tooltip = button == m_ping && reason.isEmpty() ? m_noPingReason : reason;
@@ -240,7 +240,7 @@ void NodeDetailsView::showBanner(const NodeRecord& record) {
 
 void NodeDetailsView::retranslate() {
     setAccessibleName(tr("Node details"));
-    m_empty->setText(tr("Select a node to see its round trips, history and metadata."));
+    m_empty->setText(tr("Select a node to see its RTT, state history and metadata."));
     for (QWidget* widget : QList<QWidget*>{m_name, m_summary, m_kill}) {
         widget->setAccessibleName(accessibleName());
     }

@@ -15,7 +15,7 @@ constexpr int kMaxSuspectersListed = 5;
 
 QString metadataText(const NodeRecord& record) {
     const QString text = tagsText(record);
-    return record.isListedOnlyByApp() ? NodeProperties::tr("not known")
+    return record.isListedOnlyByApp() ? NodeProperties::tr("unknown")
            : text.isEmpty()           ? NodeProperties::tr("none")
                                       : text;
 }
@@ -27,7 +27,7 @@ QString undecodedStateText(const NodeRecord& record) {
         for (const apps::UndecodedPart& part : record.memberStatus->undecodedParts()) {
             const QString size = TextFormat::size(static_cast<qint64>(part.size));
             lines << (part.name.empty() ? size
-                                        : NodeProperties::tr("%1, %2", "the name of a part, 5 KB")
+                                        : NodeProperties::tr("%1, %2", "part name, size")
                                               .arg(TextFormat::text(part.name), size));
         }
     }
@@ -36,10 +36,10 @@ QString undecodedStateText(const NodeRecord& record) {
 
 QString versionText(const NodeRecord& record) {
     if (record.isListedOnlyByApp()) {
-        return NodeProperties::tr("not known");
+        return NodeProperties::tr("unknown");
     }
     const swim::Versions& v = record.versions;
-    return NodeProperties::tr("protocol %1 to %2, speaks %3; delegate %4 to %5, speaks %6")
+    return NodeProperties::tr("Protocol %3 (supports %1–%2), delegate %6 (supports %4–%5)")
         .arg(v.pMin)
         .arg(v.pMax)
         .arg(v.pCur)
@@ -55,10 +55,10 @@ NodeProperties::NodeProperties(QWidget* parent) : QWidget(parent) {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(4);
-    m_suspectedBy = makeSection(QStringLiteral("accusers"));
+    m_suspectedBy = makeSection(QStringLiteral("suspectedBy"));
     m_meta = makeSection(QStringLiteral("meta"));
     m_meta.value->setTextFormat(Qt::RichText);
-    m_undecoded = makeSection(QStringLiteral("unread"));
+    m_undecoded = makeSection(QStringLiteral("undecoded"));
     m_versions = makeSection(QStringLiteral("versions"));
     onLanguageChange(*this, [this] { retranslate(); });
 }
@@ -115,7 +115,7 @@ void NodeProperties::showMetadata(const NodeRecord& record) {
     m_meta.title->setText(
         record.isListedOnlyByApp() ? tr("Metadata")
         : inRings                  ? tr("Tags")
-                  : tr("Metadata, %1").arg(TextFormat::size(qint64(record.meta.size()))));
+                  : tr("Metadata (%1)").arg(TextFormat::size(qint64(record.meta.size()))));
     m_meta.value->setAccessibleName(metadataText(record));
 }
 
@@ -123,8 +123,8 @@ void NodeProperties::retranslate() {
     for (const Section& section : {m_suspectedBy, m_meta, m_undecoded, m_versions}) {
         section.value->setAccessibleName(tr("Node details"));
     }
-    m_suspectedBy.title->setText(tr("Who accuses"));
-    m_undecoded.title->setText(tr("Application state that is not read"));
+    m_suspectedBy.title->setText(tr("Suspected by"));
+    m_undecoded.title->setText(tr("Undecoded application state"));
     m_versions.title->setText(tr("Versions"));
 }
 

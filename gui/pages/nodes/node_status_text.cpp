@@ -29,12 +29,13 @@ QString describeSuspect(const NodeRecord& record, qint64 now) {
     QString text = bold(NodeStatusText::tr("Suspect for %1.")
                             .arg(TextFormat::age(now - record.since, record.sinceIsUpperBound)));
     if (record.suspicionDeadline && *record.suspicionDeadline > now) {
-        text += NodeStatusText::tr("Declared dead in %1 unless it refutes.")
+        text += NodeStatusText::tr("Will be declared dead in %1 unless it refutes the suspicion.")
                     .arg(TextFormat::duration(*record.suspicionDeadline - now)) +
                 QLatin1Char(' ');
     }
     if (!record.suspectedBy.empty()) {
-        text += NodeStatusText::tr("Accused by %1.").arg(formatSuspecters(record)).toHtmlEscaped();
+        text +=
+            NodeStatusText::tr("Suspected by %1.").arg(formatSuspecters(record)).toHtmlEscaped();
     }
     return text;
 }
@@ -44,11 +45,11 @@ QString describeDisputed(const NodeRecord& record, qint64 now) {
     const bool answers =
         record.verdict.verdict == diagnosis::Verdict::Alive && !record.verdict.indirect;
     return bold(NodeStatusText::tr("Disputed for %1.").arg(age)) +
-           (answers ? NodeStatusText::tr("It answers us, but %1 of %2 observers do not hold it "
-                                         "alive.")
+           (answers ? NodeStatusText::tr("The node responds to Swimscope, but %1 of %2 nodes do "
+                                         "not report it as alive.")
                           .arg(record.observerCount() - record.agreeingCount())
                           .arg(record.observerCount())
-                    : NodeStatusText::tr("%1 of %2 observers hold it %3.")
+                    : NodeStatusText::tr("Reported as %3 by %1 of %2 nodes.")
                           .arg(record.agreeingCount())
                           .arg(record.observerCount())
                           .arg(TextFormat::stateLabel(toMemberState({record.verdict.verdict}))));
@@ -63,10 +64,12 @@ QString describeDead(const NodeRecord& record, qint64 now) {
                  : NodeStatusText::tr("Dead for %1.")
                        .arg(TextFormat::age(now - record.since, record.sinceIsUpperBound)));
     if (record.demo && !record.running) {
-        return since + NodeStatusText::tr("You stopped this demo node. Restart brings it back.");
+        return since +
+               NodeStatusText::tr("This demo node was killed. Click Restart to start it again.");
     }
     if (!record.memberStatus) {
-        return since + NodeStatusText::tr("It answered no probe and did not refute in time.");
+        return since + NodeStatusText::tr(
+                           "The node did not respond to probes or refute the suspicion in time.");
     }
     return record.suspectedBy.empty() ? since
                                       : since + NodeStatusText::tr("Declared dead by %1.")
@@ -83,20 +86,20 @@ QString describeState(const NodeRecord& record, qint64 now) {
         case MemberState::Left:
             return bold(NodeStatusText::tr("Left %1 ago.")
                             .arg(TextFormat::age(now - record.since, record.sinceIsUpperBound))) +
-                   NodeStatusText::tr("It said goodbye, so the others do not look for it.");
+                   NodeStatusText::tr("The node left gracefully and is no longer probed.");
         case MemberState::Disputed:
             return describeDisputed(record, now);
         case MemberState::Unknown:
             return bold(NodeStatusText::tr("Unknown.")) +
-                   NodeStatusText::tr("Nobody who could tell has answered.");
+                   NodeStatusText::tr("No responding node reports a state for this node.");
         case MemberState::Alive:
             break;
     }
-    return record.verdict.indirect
-               ? bold(NodeStatusText::tr("Not read.")) +
-                     NodeStatusText::tr(
-                         "Others hold it alive. It was not asked, or did not answer us.")
-               : QString();
+    return record.verdict.indirect ? bold(NodeStatusText::tr("Not verified.")) +
+                                         NodeStatusText::tr(
+                                             "Other nodes report this node as alive, but it was "
+                                             "not polled or did not respond.")
+                                   : QString();
 }
 
 }  // namespace
@@ -113,11 +116,11 @@ QString nodeStatusText(const NodeRecord& record, qint64 now) {
         return TextFormat::startTime(*record.reapedAt, record.reapedAtIsUpperBound);
     };
     const QString reaped =
-        !record.memberStatus ? NodeStatusText::tr("Our member has forgotten it.")
+        !record.memberStatus ? NodeStatusText::tr("Reaped by the local node.")
         : record.memberStatus->serfStatus().empty()
-            ? NodeStatusText::tr("Forgotten by the cluster since %1.").arg(since())
+            ? NodeStatusText::tr("Reaped from all member lists since %1.").arg(since())
             : NodeStatusText::tr(
-                  "In no member's table since %1; the list of 'serf members' keeps it "
+                  "Reaped from all member lists since %1, but 'serf members' still lists the node "
                   "as %2.")
                   .arg(since(), TextFormat::text(std::string(record.memberStatus->serfStatus()))
                                     .toHtmlEscaped());

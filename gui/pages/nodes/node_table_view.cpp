@@ -146,20 +146,9 @@ void NodeTableView::resetColumns() {
 }
 
 QString NodeTableView::ColumnSet::key() const {
-    const auto modeName = [this] {
-        switch (mode) {
-            case AccessMode::Join:
-                return QStringLiteral("join");
-            case AccessMode::ObserveTcp:
-                return QStringLiteral("peek");
-            case AccessMode::Observe:
-                break;
-        }
-        return QStringLiteral("tap");
-    };
     // The key includes the column count, so that a state saved for different columns is ignored.
     return QStringLiteral("%1-%2%3")
-        .arg(modeName())
+        .arg(QLatin1String(events::accessModeName(mode)))
         .arg(int(NodeTableModel::ColumnCount))
         .arg(product ? QStringLiteral("-product") : QString());
 }
@@ -269,7 +258,7 @@ void NodeTableView::showColumnMenu(const QPoint& globalPos) {
         // Keep one column visible; without a header, this menu could not be opened again.
         setDisabledReason(*action, visible > 1 || isColumnHidden(column)
                                        ? QString()
-                                       : tr("One column always stays"));
+                                       : tr("At least one column must be visible"));
         connect(action, &QAction::toggled, this,
                 [this, column](bool checked) { setColumnHidden(column, !checked); });
     }
@@ -294,8 +283,8 @@ void NodeTableView::leaveEvent(QEvent* event) {
 }
 
 void NodeTableView::retranslate() {
-    setAccessibleName(tr("Nodes of the cluster"));
-    setAccessibleDescription(tr("One row a node, the ones in trouble first"));
+    setAccessibleName(tr("Cluster nodes"));
+    setAccessibleDescription(tr("One row per node, unhealthy nodes first"));
 }
 
 }  // namespace swimscope::gui

@@ -123,13 +123,14 @@ void NodesPage::refresh() {
                            : tr("%1 of %n node(s)", nullptr, total).arg(visibleCount));
     const int suspects = m_model.countByState(MemberState::Suspect);
     const int notAlive = total - m_model.countByState(MemberState::Alive);
-    m_notAlive->setText(tr("not alive %1").arg(notAlive));
-    m_suspects->setText(tr("suspect %1").arg(suspects));
+    m_notAlive->setText(tr("Not alive (%1)").arg(notAlive));
+    m_suspects->setText(tr("Suspect (%1)").arg(suspects));
     const QString stoppedViewpoint = m_model.stoppedViewpoint();
-    m_emptyText->setText(!stoppedViewpoint.isEmpty()
-                             ? tr("%1 does not run; it knows nobody.").arg(stoppedViewpoint)
-                         : total == 0 ? tr("No nodes yet. They appear as soon as a member answers.")
-                                      : tr("0 of %n node(s) match the filter.", nullptr, total));
+    m_emptyText->setText(
+        !stoppedViewpoint.isEmpty()
+            ? tr("%1 is not running, so it has no member list.").arg(stoppedViewpoint)
+        : total == 0 ? tr("No nodes yet. Waiting for a response from the cluster.")
+                     : tr("0 of %n node(s) match the filter.", nullptr, total));
     m_clearFilter->setVisible(total > 0);
     m_empty->setVisible(visibleCount == 0);
 }
@@ -141,22 +142,23 @@ void NodesPage::resizeEvent(QResizeEvent* event) {
 
 void NodesPage::retranslate() {
     setAccessibleName(tr("Nodes"));
-    m_filter->setPlaceholder(tr("Filter, such as state:suspect rtt>50"));
+    m_filter->setPlaceholder(tr("Filter, e.g. state:suspect rtt>50"));
     m_filter->setHelp(
-        tr("state:disputed  name~web  tag.role:db  rtt>50  loss>=1  inc>3  flaps>2\n"
-           "agree:split or agree<100: not all observers agree (percent)\n"
-           "accuser:web-1: who suspects it or declared it dead\n"
-           "heard>10s: nothing proved for that long that it lives (ms, s, m, h, d)\n"
-           "blank is and, | is or, ! is not, brackets group"));
+        tr("Examples: state:disputed  name~web  tag.role:db  rtt>50  loss>=1  inc>3  flaps>2\n"
+           "agree:partial or agree<100 matches nodes whose reported states differ (agreement in "
+           "percent)\n"
+           "suspectedby:web-1 matches nodes suspected or declared dead by web-1\n"
+           "lastseen>10s matches nodes last seen more than 10 s ago (units: ms, s, m, h, d)\n"
+           "Operators: space (AND), | (OR), ! (NOT), parentheses for grouping"));
     m_notAlive->setToolTip(tr("Show only nodes that are not alive"));
-    m_suspects->setToolTip(tr("Show only suspects"));
+    m_suspects->setToolTip(tr("Show only suspect nodes"));
     m_notAlive->setAccessibleName(m_notAlive->toolTip());
     m_suspects->setAccessibleName(m_suspects->toolTip());
     m_columns->setToolTip(tr("Columns"));
     m_columns->setAccessibleName(tr("Columns"));
     m_clearFilter->setText(tr("Clear filter"));
     m_clearFilter->setAccessibleName(tr("Clear filter"));
-    m_emptyText->setAccessibleName(tr("Why the table is empty"));
+    m_emptyText->setAccessibleName(tr("Empty table message"));
     refresh();
 }
 

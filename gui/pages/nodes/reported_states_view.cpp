@@ -97,16 +97,16 @@ private:
 }  // namespace
 
 ReportedStatesView::ReportedStatesView(QWidget* parent) : QWidget(parent) {
-    setObjectName(QStringLiteral("whoSays"));
-    m_title = makeLabel(this, QStringLiteral("whoSaysTitle"), TypeRole::Heading);
-    m_count = makeLabel(this, QStringLiteral("whoSaysCount"), TypeRole::Small, "secondary");
+    setObjectName(QStringLiteral("reportedBy"));
+    m_title = makeLabel(this, QStringLiteral("reportedByTitle"), TypeRole::Heading);
+    m_count = makeLabel(this, QStringLiteral("reportedByCount"), TypeRole::Small, "secondary");
     m_count->setWordWrap(true);
-    m_all = makeButton(this, QStringLiteral("whoSaysAll"), "link");
+    m_all = makeButton(this, QStringLiteral("reportedByAll"), "link");
     // Let these widgets shrink, because the list does not scroll horizontally.
     m_title->setMinimumWidth(1);
     m_all->setMinimumWidth(1);
     m_list = new QListView(this);
-    m_list->setObjectName(QStringLiteral("whoSaysList"));
+    m_list->setObjectName(QStringLiteral("reportedByList"));
     m_list->setModel(&m_model);
     m_list->setItemDelegate(new ReportedStateDelegate(m_list));
     m_list->setFrameShape(QFrame::NoFrame);
@@ -141,10 +141,10 @@ void ReportedStatesView::setReports(std::vector<ReportedStateRow> reports, qint6
 
 void ReportedStatesView::showCount() {
     const int dissenters = m_model.dissenterCount();
-    m_count->setText(dissenters > 0
-                         ? tr("%1 of %n observer(s) differ from most", nullptr, m_model.rowCount())
-                               .arg(dissenters)
-                         : tr("all observers hold the same"));
+    m_count->setText(dissenters > 0 ? tr("%1 of %n node(s) disagree with the majority", nullptr,
+                                         m_model.rowCount())
+                                          .arg(dissenters)
+                                    : tr("All nodes agree"));
     m_count->setAccessibleName(m_count->text());
 }
 
@@ -166,12 +166,12 @@ bool ReportedStatesView::eventFilter(QObject* watched, QEvent* event) {
 }
 
 void ReportedStatesView::retranslate() {
-    setAccessibleName(tr("Who says what"));
-    m_title->setText(tr("Who says what"));
-    m_all->setText(tr("Show in Beliefs"));
-    m_all->setAccessibleName(tr("Show this node in the Beliefs view"));
-    m_list->setAccessibleName(tr("What each observer says of the node"));
-    m_list->setToolTip(tr("Press a row to see it in the Beliefs view"));
+    setAccessibleName(tr("Reported state"));
+    m_title->setText(tr("Reported state"));
+    m_all->setText(tr("Member views"));
+    m_all->setAccessibleName(tr("Show this node on the Member views page"));
+    m_list->setAccessibleName(tr("State reported by each node"));
+    m_list->setToolTip(tr("Click a row to show it on the Member views page"));
     m_list->viewport()->update();
     showCount();
 }

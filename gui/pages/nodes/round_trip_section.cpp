@@ -30,7 +30,7 @@ RoundTripSection::RoundTripSection(QWidget* parent) : QWidget(parent) {
     column->addWidget(title);
     column->addWidget(m_statistics);
     column->addWidget(m_chart);
-    onLanguageChange(*title, [title] { title->setText(tr("Round trip")); });
+    onLanguageChange(*title, [title] { title->setText(tr("Round-trip time")); });
 }
 
 void RoundTripSection::showNode(const NodeRecord& record, qint64 now) {
@@ -44,17 +44,17 @@ void RoundTripSection::showNode(const NodeRecord& record, qint64 now) {
 QString RoundTripSection::formatStatistics(const NodeRecord& record) {
     const RttSummary summary = record.rttSummary();
     if (record.isLocal) {
-        return tr("we do not ping ourselves");
+        return tr("Not measured for the local node");
     }
     if (summary.samples == 0) {
-        return tr("no samples");
+        return tr("No samples");
     }
     const QString times =
         tr("min %1  median %2  p99 %3 ms")
             .arg(formatTwoDecimals(summary.min), formatTwoDecimals(summary.median),
                  formatTwoDecimals(summary.p99));
     return summary.lossPercent
-               ? tr("%1  loss %2 %").arg(times, TextFormat::percent(summary.lossPercent))
+               ? tr("%1  loss %2%").arg(times, TextFormat::percent(summary.lossPercent))
                : times;
 }
 

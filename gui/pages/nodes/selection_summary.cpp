@@ -38,7 +38,7 @@ SelectionSummary::SelectionSummary(const NodeTableModel& model, QWidget* parent)
     setScaledHeight(*this, kSummaryHeight);
     m_glyph = new GlyphLabel(Glyph::Unknown, 14, this);
     m_name = makeLabel(this, QStringLiteral("summaryName"), TypeRole::Heading);
-    m_summary = makeLabel(this, QStringLiteral("summarySentence"));
+    m_summary = makeLabel(this, QStringLiteral("summaryMessage"));
     m_summary->setTextFormat(Qt::RichText);
     m_summary->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_details = makeButton(this, QStringLiteral("summaryDetails"), "link");
@@ -82,8 +82,8 @@ void SelectionSummary::tick(qint64 now) {
 
 void SelectionSummary::retranslate() {
     setAccessibleName(tr("Selected node"));
-    m_details->setText(tr("Details  F9"));
-    m_details->setAccessibleName(tr("Open the details of this node"));
+    m_details->setText(tr("Details (F9)"));
+    m_details->setAccessibleName(tr("Show node details"));
     tick(m_model.referenceTime());
 }
 

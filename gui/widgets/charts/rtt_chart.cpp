@@ -82,9 +82,8 @@ void RttChart::setSamples(const std::vector<RttSample>& samples, qint64 now) {
 }
 
 void RttChart::updateAccessibleText() {
-    setAccessibleName(tr("Round trip chart"));
-    setAccessibleDescription(m_samples.empty() ? tr("No round trip measured yet")
-                                               : accessibleSummary());
+    setAccessibleName(tr("Round-trip time chart"));
+    setAccessibleDescription(m_samples.empty() ? tr("No RTT samples yet") : accessibleSummary());
 }
 
 QString RttChart::accessibleSummary() const {
@@ -92,14 +91,15 @@ QString RttChart::accessibleSummary() const {
     record.rtt = m_samples;
     const RttSummary summary = record.rttSummary();
     const RttSample& last = m_samples.back();
-    const QString value = last.rttMs < 0 ? tr("no answer") : TextFormat::rtt(last.rttMs);
-    const QString first = tr("%n sample(s)", nullptr, static_cast<int>(m_samples.size())) +
-                          tr(" in %1; the last one %2 ago: %3")
-                              .arg(spanText(m_span), TextFormat::duration(m_now - last.at), value);
+    const QString value = last.rttMs < 0 ? tr("no response") : TextFormat::rtt(last.rttMs);
+    const QString first =
+        tr("%n sample(s) in %1. Latest: %3 (%2 ago).", nullptr, static_cast<int>(m_samples.size()))
+            .arg(spanText(m_span), TextFormat::duration(m_now - last.at), value);
     return record.lastRtt()
-               ? first + tr("; min %1, median %2, p99 %3")
-                             .arg(TextFormat::rtt(summary.min), TextFormat::rtt(summary.median),
-                                  TextFormat::rtt(summary.p99))
+               ? first + QLatin1Char('\n') +
+                     tr("Min %1, median %2, p99 %3.")
+                         .arg(TextFormat::rtt(summary.min), TextFormat::rtt(summary.median),
+                              TextFormat::rtt(summary.p99))
                : first;
 }
 
@@ -122,7 +122,7 @@ void RttChart::paintEvent(QPaintEvent*) {
     if (m_samples.empty()) {
         painter.setPen(theme().text3);
         painter.drawText(rect(), Qt::AlignLeft | Qt::AlignBottom,
-                         tr("No round trip yet. Press Ping now."));
+                         tr("No samples yet. Click “Ping now”."));
         return;
     }
     paintAxes(painter);
@@ -186,7 +186,7 @@ void RttChart::paintCrosshair(QPainter& painter) const {
     const double x = timeToX(nearest->at);
     painter.setPen(QPen(theme().accent, 0));
     painter.drawLine(QPointF(x, plotRect().top()), QPointF(x, plotRect().bottom()));
-    const QString value = nearest->rttMs < 0 ? tr("no answer") : TextFormat::rtt(nearest->rttMs);
+    const QString value = nearest->rttMs < 0 ? tr("no response") : TextFormat::rtt(nearest->rttMs);
     const QString text = TextFormat::timeOfDay(nearest->at) + QStringLiteral("  ") + value;
     const int width = painter.fontMetrics().horizontalAdvance(text) + 12;
     const double left =

@@ -209,7 +209,7 @@ GlyphLabel::GlyphLabel(Glyph glyph, int size, QWidget* parent)
     : QWidget(parent), m_glyph(glyph), m_size(size) {
     setFixedSize(size, size);
     setObjectName(QStringLiteral("glyph"));
-    setAccessibleName(tr("Mark"));
+    setAccessibleName(tr("Status icon"));
 }
 
 void GlyphLabel::setGlyph(Glyph glyph) {

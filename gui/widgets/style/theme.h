@@ -75,12 +75,9 @@ struct Theme {
     QColor ok;
     QColor okB;
     QColor danger;
-    QColor peekB;
-    QColor peekBd;
-    QColor peekT;
-    QColor tapB;
-    QColor tapBd;
-    QColor tapT;
+    QColor observeB;
+    QColor observeBd;
+    QColor observeT;
     QColor joinB;
     QColor joinBd;
     QColor joinT;

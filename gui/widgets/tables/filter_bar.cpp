@@ -83,6 +83,7 @@ void FilterBar::setPlaceholder(const QString& text) {
 }
 
 void FilterBar::setHelp(const QString& text) {
+    m_help = text;
     m_field->setToolTip(text);
     m_field->setAccessibleDescription(text);
 }
@@ -192,13 +193,14 @@ bool FilterBar::eventFilter(QObject* watched, QEvent* event) {
 void FilterBar::retranslate() {
     setAccessibleName(tr("Filter bar"));
     m_field->setAccessibleName(tr("Filter"));
-    m_field->setToolTip(tr(
-        "Blanks mean and, | means or, ! means not. Down completes or shows the last filters. Esc "
-        "clears."));
+    m_field->setToolTip(!m_help.isEmpty() ? m_help
+                                          : tr("Operators: space (AND), | (OR), ! (NOT). Press "
+                                               "Down for completions or recent filters. "
+                                               "Press Esc to clear."));
     m_popup->popup()->setAccessibleName(tr("Completions"));
     // Qt creates the clear button without an accessible name.
     for (auto* button : m_field->findChildren<QToolButton*>()) {
-        button->setAccessibleName(tr("Clear the filter"));
+        button->setAccessibleName(tr("Clear filter"));
     }
 }
 

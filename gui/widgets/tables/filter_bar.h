@@ -75,6 +75,7 @@ private:
     /// Position in the text at which a completion is inserted.
     qsizetype m_completionStart = 0;
     QStringList m_history;
+    QString m_help;
 };
 
 }  // namespace swimscope::gui

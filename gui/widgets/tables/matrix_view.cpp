@@ -438,10 +438,11 @@ bool MatrixView::viewportEvent(QEvent* event) {
 }
 
 void MatrixView::updateAccessibleDescription() {
-    const QString text =
-        m_selected.x() < 0
-            ? tr("%1 rows, %2 columns; arrows choose a cell").arg(rows()).arg(columns())
-            : cellText(m_selected.y(), m_selected.x());
+    const QString text = m_selected.x() < 0
+                             ? tr("%1 rows, %2 columns. Use the arrow keys to select a cell.")
+                                   .arg(rows())
+                                   .arg(columns())
+                             : cellText(m_selected.y(), m_selected.x());
     if (text == accessibleDescription()) {
         return;
     }

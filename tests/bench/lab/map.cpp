@@ -43,7 +43,7 @@ bool measureMap(ProfilingApplication& application, int nodes, int seconds) {
         return static_cast<int>(bridge.lab().frame().nodes.size()) == nodes;
     };
     if (!application.runUntil(isReady, kStartupTimeoutMs)) {
-        printLine("map %d nodes: not made in time", nodes);
+        printLine("map %d nodes: startup timed out", nodes);
         return false;
     }
     application.runFor(500);
@@ -55,16 +55,16 @@ bool measureMap(ProfilingApplication& application, int nodes, int seconds) {
     const sim::LabFrame& frame = bridge.lab().frame();
     const TimingSamples& paints = application.paints();
     const TimingSamples& events = application.events();
-    printLine("map %6d nodes: paint p50 %.2f ms, p99 %.2f ms, most %.2f ms (%zu paints)", nodes,
+    printLine("map %6d nodes: paint p50 %.2f ms, p99 %.2f ms, max %.2f ms (%zu paints)", nodes,
               paints.quantile(0.5), paints.quantile(0.99), paints.max(), paints.count());
-    printLine("                  of it own time p50 %.2f ms, p99 %.2f ms, most %.2f ms",
+    printLine("                  CPU time p50 %.2f ms, p99 %.2f ms, max %.2f ms",
               application.paintCpuTimes().quantile(0.5), application.paintCpuTimes().quantile(0.99),
               application.paintCpuTimes().max());
     printLine("                  between paints p50 %.1f ms, p99 %.1f ms",
               application.intervals().quantile(0.5), application.intervals().quantile(0.99));
-    printLine("                  event loop: p99 %.2f ms, longest stall %.2f ms, own time %.2f ms",
+    printLine("                  event loop: p99 %.2f ms, longest stall %.2f ms, CPU time %.2f ms",
               events.quantile(0.99), events.max(), application.eventCpuTimes().max());
-    printLine("                  engine: %llu frames, %.1f virtual s in %d s, %llu datagrams sent",
+    printLine("                  engine: %llu frames, %.1f virtual s in %d s, %llu packets sent",
               static_cast<unsigned long long>(frame.number - first),
               base::toSeconds(frame.now.time_since_epoch()) - from, seconds,
               static_cast<unsigned long long>(frame.traffic.datagrams));

@@ -46,7 +46,7 @@ bool benchmarkRewind(ProfilingApplication& application) {
     const double back = seek(application, model, at(kFiveMinutes - std::chrono::seconds(1)));
     const double stall = application.events().max();
     printLine(
-        "rewind 50 nodes, 5 minutes: there %.0f ms, back by 1 s %.0f ms, longest stall %.2f ms",
+        "rewind 50 nodes, 5 minutes: forward %.0f ms, back by 1 s %.0f ms, longest stall %.2f ms",
         forward, back, stall);
     application.trackPaints(nullptr);
     bridge.stop();

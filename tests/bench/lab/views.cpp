@@ -43,11 +43,11 @@ bool measureViews(ProfilingApplication& application, int nodes, int seconds) {
     QTimer::singleShot(0, &page, [&] { bridge.start(settings); });
     gui::LabModel& model = bridge.lab();
     if (!application.runUntil([&] { return model.hasNodes(); }, kViewTimeoutMs)) {
-        printLine("views %d nodes: not made in time", nodes);
+        printLine("views %d nodes: startup timed out", nodes);
         return false;
     }
     const double opened = application.events().max();
-    printLine("views %6d nodes: longest stall while it opens %.1f ms", nodes, opened);
+    printLine("views %6d nodes: longest stall while opening %.1f ms", nodes, opened);
     startWorkload(model);
     double worst = opened;
     static constexpr const char* kNames[] = {"map", "space-time", "compare", "dissemination"};
@@ -57,7 +57,7 @@ bool measureViews(ProfilingApplication& application, int nodes, int seconds) {
             page.setView(static_cast<gui::LabPage::View>(viewIndex));
         });
         application.runFor(seconds * 1000);
-        printLine("                   %-10s longest stall %.1f ms, own time %.1f ms, p99 %.2f ms",
+        printLine("                   %-10s longest stall %.1f ms, CPU time %.1f ms, p99 %.2f ms",
                   kNames[viewIndex], application.events().max(), application.eventCpuTimes().max(),
                   application.events().quantile(0.99));
         worst = std::max(worst, application.events().max());
@@ -69,7 +69,7 @@ bool measureViews(ProfilingApplication& application, int nodes, int seconds) {
         [&] { return !model.frame().seekProgress && model.frame().now == back; }, kViewTimeoutMs);
     application.runFor(seconds * 1000);
     printLine("                   %s: longest stall %.1f ms",
-              arrived ? "back in time" : "never got back in time", application.events().max());
+              arrived ? "rewind" : "rewind timed out", application.events().max());
     worst = std::max(worst, application.events().max());
     application.trackPaints(nullptr);
     bridge.stop();

@@ -196,7 +196,7 @@ TEST(AppNode, AppliesKeyQuery) {
         network.runUntil([&] { return b.appNode->node().security().keyring.keys().size() == 2; }));
     const auto received = b.eventsOfType<QueryReceived>();
     ASSERT_EQ(received.size(), 1u);
-    EXPECT_EQ(received[0].summary, "key operation, key hidden");
+    EXPECT_EQ(received[0].summary, "key operation (key redacted)");
 }
 
 }  // namespace

@@ -109,7 +109,7 @@ TEST(PlainProtocol, TagsDoNotOverwriteRawMetadata) {
     EXPECT_EQ(base::asText(plain->nodeMeta(512)), "free text");
     ASSERT_TRUE(plain->setMeta({}));
     EXPECT_TRUE(plain->setTags({{"a", "1"}}));
-    EXPECT_TRUE(plain->setTags({{"b", "2"}})) << "tags may follow tags";
+    EXPECT_TRUE(plain->setTags({{"b", "2"}})) << "tags can replace existing tags";
 }
 
 TEST(PlainProtocol, PayloadLimitsAccountForEnvelope) {

@@ -11,7 +11,7 @@ TEST(Check, PassesWhenTrue) {
 
 TEST(CheckDeathTest, AbortsWithLocationWhenFalse) {
     GTEST_FLAG_SET(death_test_style, "threadsafe");
-    EXPECT_DEATH(check(false), "check_test.cpp, line 1[0-9]");
+    EXPECT_DEATH(check(false), "assertion failed at .*check_test.cpp:1[0-9]");
 }
 
 }  // namespace

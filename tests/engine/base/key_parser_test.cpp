@@ -31,7 +31,8 @@ TEST(KeyParser, AcceptsSeparatorsAndComments) {
     EXPECT_EQ(
         parsedKeys("# the primary\n\n  " + kNewText + "  # since spring\r\n" + kOldText + "\n"),
         both);
-    EXPECT_EQ(parsedKeys(kNewText + " " + kOldText + " " + kNewText), both) << "each once";
+    EXPECT_EQ(parsedKeys(kNewText + " " + kOldText + " " + kNewText), both)
+        << "duplicates are removed";
 }
 
 TEST(KeyParser, ParsesSerfAndConsulKeyringFiles) {
@@ -60,7 +61,7 @@ TEST(KeyParser, ParsesEncryptSettingFromConfig) {
          }) {
         EXPECT_EQ(parsedKeys(text), Keys{kNew}) << text;
     }
-    EXPECT_EQ(parseError("encrypt = \"\"\ndatacenter = \"dc1\"\n"), "there is no key in it");
+    EXPECT_EQ(parseError("encrypt = \"\"\ndatacenter = \"dc1\"\n"), "no gossip key found");
 }
 
 TEST(KeyParser, ReturnsBothKeysForAmbiguousHex) {
@@ -84,12 +85,11 @@ TEST(KeyParser, SkipsByteOrderMark) {
 }
 
 TEST(KeyParser, ErrorIdentifiesKeyWithoutRevealingIt) {
-    EXPECT_EQ(parseError(kNewText + "\nse!cret\n"),
-              "a gossip key is written in base64 or hex, key 2 is not");
+    EXPECT_EQ(parseError(kNewText + "\nse!cret\n"), "gossip key 2 is not valid base64 or hex");
     EXPECT_EQ(parseError("[\"AAECAwQFBgcICQoLDA0ODxAR\"]"),
-              "a gossip key has 16, 24 or 32 bytes, key 1 has 18");
+              "gossip key 1 is 18 bytes long (expected 16, 24 or 32)");
     for (const char* text : {"", "\n\n", "# only a comment\n", " , ,\n", "[]", "\xef\xbb\xbf"}) {
-        EXPECT_EQ(parseError(text), "there is no key in it");
+        EXPECT_EQ(parseError(text), "no gossip key found");
     }
 }
 

@@ -8,9 +8,9 @@ namespace swimscope::base {
 namespace {
 
 TEST(LocalizedText, ConvertsToEnglishAndKeepsPhrase) {
-    const LocalizedText text(phrase("there is no node named {0}", std::string("web")));
-    EXPECT_EQ(text, "there is no node named web");
-    EXPECT_STREQ(text.phrase().key(), "there is no node named {0}");
+    const LocalizedText text(phrase("Unknown node: {0}", std::string("web")));
+    EXPECT_EQ(text, "Unknown node: web");
+    EXPECT_STREQ(text.phrase().key(), "Unknown node: {0}");
 }
 
 TEST(LocalizedText, KeepsVerbatimText) {
@@ -21,11 +21,11 @@ TEST(LocalizedText, KeepsVerbatimText) {
 }
 
 TEST(LocalizedText, PropagatesThroughErrors) {
-    const Result<int> failed = Error{phrase("the key is not base64")};
+    const Result<int> failed = Error{phrase("invalid base64")};
     const Status again = Error{failed.error()};
-    const LocalizedText text = phrase("the key was not added: {0}", again.error().phrase());
-    EXPECT_EQ(text, "the key was not added: the key is not base64");
-    EXPECT_STREQ(text.phrase().arguments()[0].nested.key(), "the key is not base64");
+    const LocalizedText text = phrase("Cannot add the key: {0}", again.error().phrase());
+    EXPECT_EQ(text, "Cannot add the key: invalid base64");
+    EXPECT_STREQ(text.phrase().arguments()[0].nested.key(), "invalid base64");
 }
 
 }  // namespace

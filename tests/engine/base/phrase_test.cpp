@@ -15,7 +15,7 @@ TEST(Phrase, SubstitutesArguments) {
     const Phrase text = phrase("{1} of {0} is at {1}", std::string("b"), std::string_view("a"));
     EXPECT_EQ(text.english(), "a of b is at a");
     EXPECT_STREQ(text.key(), "{1} of {0} is at {1}");
-    EXPECT_EQ(phrase("it runs").english(), "it runs");
+    EXPECT_EQ(phrase("running").english(), "running");
 }
 
 TEST(Phrase, IsEmptyByDefault) {
@@ -43,7 +43,7 @@ TEST(Phrase, SelectsSingularOrPlural) {
     EXPECT_EQ(members(0).english(), "0 members");
     EXPECT_STREQ(members(1).key(), "{0} members");
     EXPECT_TRUE(members(1).isPlural());
-    EXPECT_EQ(plural(1, "{0} holds it", "{0} hold it", std::string("a")).english(), "a holds it");
+    EXPECT_EQ(plural(1, "{0} is alive", "{0} are alive", std::string("a")).english(), "a is alive");
 }
 
 TEST(Phrase, ComparesByContent) {
@@ -56,7 +56,7 @@ TEST(Phrase, ComparesByContent) {
 }
 
 TEST(Phrase, TruncatesLongArguments) {
-    const Phrase text = phrase("it says {0}", std::string(1 << 20, 'x'));
+    const Phrase text = phrase("error: {0}", std::string(1 << 20, 'x'));
     EXPECT_LT(text.english().size(), kMaxArgumentBytes + 32);
 }
 

@@ -15,7 +15,7 @@ TEST(Ref, WriteDoesNotAffectCopy) {
     EXPECT_EQ(*copy, 1);
     EXPECT_EQ(*original, 2);
     const int* address = &*original;
-    EXPECT_EQ(&original.edit(), address) << "what nobody else holds is not copied";
+    EXPECT_EQ(&original.edit(), address) << "an unshared value is not copied";
 }
 
 TEST(Ref, DestroysValueWithLastReference) {

@@ -39,8 +39,8 @@ TEST(Seed, ParsesAllAddressForms) {
 
 TEST(Seed, RejectsNetworkAndMulticastAddresses) {
     EXPECT_EQ(parseSeed("10.0.0.0/24", 7946).error(),
-              "it is a whole network; name one member of it");
-    EXPECT_TRUE(parseSeed("10.0.0.1/10.0.0.1", 7946)) << "a member may be called so";
+              "expected the address of one node, not a CIDR block");
+    EXPECT_TRUE(parseSeed("10.0.0.1/10.0.0.1", 7946)) << "an IP address is a valid node name";
     EXPECT_FALSE(parseSeed("255.255.255.255", 7946));
     EXPECT_FALSE(parseSeed("224.0.0.1:7946", 7946));
 }
@@ -55,7 +55,7 @@ TEST(Seed, ColonsRequireValidIpv6) {
     EXPECT_FALSE(parseSeed("a:b:c:d:", 7946));
     EXPECT_FALSE(parseSeed("fe80::12345", 7946));
     EXPECT_TRUE(parseSeed("fd00::1", 7946));
-    EXPECT_FALSE(parseSeed("fe80::1", 7946)) << "behind which interface?";
+    EXPECT_FALSE(parseSeed("fe80::1", 7946)) << "a link-local address requires an interface";
     EXPECT_EQ(parseSeed("fe80::1%1", 7946)->ip->toString(), "fe80::1%lo");
 }
 
@@ -68,7 +68,7 @@ TEST(Seed, LinkLocalAddressKeepsInterface) {
     }
     const auto nowhere = parseSeed("fe80::1%nosuch", 7946);
     ASSERT_FALSE(nowhere);
-    EXPECT_EQ(nowhere.error(), "this computer has no network interface \"nosuch\"");
+    EXPECT_EQ(nowhere.error(), "network interface \"nosuch\" does not exist on this host");
 }
 
 TEST(Addresses, AcceptsFullWidthPunctuation) {

@@ -11,7 +11,7 @@ std::string inflated(const char* hex, std::size_t limit = 1000) {
     Bytes block;
     EXPECT_TRUE(fromHex(hex, block));
     const auto bytes = snappyDecompress(block, limit);
-    return bytes ? std::string(asText(*bytes)) : "damaged";
+    return bytes ? std::string(asText(*bytes)) : "corrupt";
 }
 
 TEST(Snappy, DecompressesLiteralsAndCopies) {
@@ -27,16 +27,18 @@ TEST(Snappy, DecompressesLiteralsAndCopies) {
 }
 
 TEST(Snappy, RejectsCorruptOrOversizedInput) {
-    EXPECT_EQ(inflated(""), "damaged");
-    EXPECT_EQ(inflated("03"), "damaged");
-    EXPECT_EQ(inflated("03 08 6162"), "damaged");
-    EXPECT_EQ(inflated("02 08 616263"), "damaged") << "longer than it says";
-    EXPECT_EQ(inflated("04 08 616263"), "damaged") << "shorter than it says";
-    EXPECT_EQ(inflated("07 08 616263 01 04"), "damaged") << "from before the beginning";
-    EXPECT_EQ(inflated("07 08 616263 01 00"), "damaged");
-    EXPECT_EQ(inflated("07 08 616263 0e 03"), "damaged");
-    EXPECT_EQ(inflated("03 08 616263", 2), "damaged");
-    EXPECT_EQ(inflated("ffffffff0f 08 616263", 1u << 31), "damaged") << "more than it could hold";
+    EXPECT_EQ(inflated(""), "corrupt");
+    EXPECT_EQ(inflated("03"), "corrupt");
+    EXPECT_EQ(inflated("03 08 6162"), "corrupt");
+    EXPECT_EQ(inflated("02 08 616263"), "corrupt") << "longer than the declared length";
+    EXPECT_EQ(inflated("04 08 616263"), "corrupt") << "shorter than the declared length";
+    EXPECT_EQ(inflated("07 08 616263 01 04"), "corrupt")
+        << "copy offset before the start of the output";
+    EXPECT_EQ(inflated("07 08 616263 01 00"), "corrupt");
+    EXPECT_EQ(inflated("07 08 616263 0e 03"), "corrupt");
+    EXPECT_EQ(inflated("03 08 616263", 2), "corrupt");
+    EXPECT_EQ(inflated("ffffffff0f 08 616263", 1u << 31), "corrupt")
+        << "declared length is impossible for this input size";
 }
 
 }  // namespace

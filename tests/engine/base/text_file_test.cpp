@@ -30,25 +30,25 @@ TEST(TextFile, ReadsWholeFile) {
 }
 
 TEST(TextFile, RejectsNonTextWithReason) {
-    EXPECT_EQ(readError("/dev/zero"), "/dev/zero is a device");
-    EXPECT_EQ(readError("/"), "/ is a folder");
-    EXPECT_EQ(readError("/nowhere"), "/nowhere cannot be read: No such file or directory");
+    EXPECT_EQ(readError("/dev/zero"), "/dev/zero is a device file");
+    EXPECT_EQ(readError("/"), "/ is a directory");
+    EXPECT_EQ(readError("/nowhere"), "Cannot read /nowhere: No such file or directory");
     const TempFile binary(
         std::string_view("\x7f"
                          "ELF\0secret",
                          11));
-    EXPECT_EQ(readError(binary.path), binary.path + " is no text");
+    EXPECT_EQ(readError(binary.path), binary.path + " is not a text file");
     const TempFile colors("\x1b[31mred");
-    EXPECT_EQ(readError(colors.path), colors.path + " is no text");
+    EXPECT_EQ(readError(colors.path), colors.path + " is not a text file");
     const TempFile endless(std::string(100'001, 'x'));
-    EXPECT_EQ(readError(endless.path), endless.path + " has more than 100000 bytes");
+    EXPECT_EQ(readError(endless.path), endless.path + " is larger than 100000 bytes");
 }
 
 TEST(TextFile, ReadsPipeAndTimesOutWithoutWriter) {
     const std::string path =
         testing::TempDir() + "text_file_test-pipe-" + std::to_string(::getpid());
     ASSERT_EQ(::mkfifo(path.c_str(), 0600), 0);
-    EXPECT_EQ(readError(path), path + " is a pipe, and nobody writes to it");
+    EXPECT_EQ(readError(path), path + " is a pipe with no writer");
     std::thread writer([&path] { std::ofstream(path) << "nodes 3\n"; });
     EXPECT_EQ(*readTextFile(path, 100), "nodes 3\n");
     writer.join();

@@ -160,10 +160,10 @@ TEST(Cluster, InvalidRequestsFailWithReason) {
     ASSERT_TRUE(dispatchUntil({&a, &b}, [&] { return b.joined.size() == 2; }));
     std::vector<OperationResult> results;
     const auto callback = [&results](const OperationResult& result) { results.push_back(result); };
-    b->send("nobody", "x", callback);
+    b->send("missing", "x", callback);
     b->broadcast(std::string(1400, 'x'), callback);
     b->setMeta(std::string(513, 'x'), callback);
-    b->ping("nobody", callback);
+    b->ping("missing", callback);
     ASSERT_TRUE(dispatchUntil({&b}, [&] { return results.size() == 4; }));
     for (const OperationResult& result : results) {
         EXPECT_FALSE(result.ok);
@@ -278,8 +278,8 @@ TEST(Cluster, HandlerExceptionPropagatesAndKeepsQueue) {
     TestNode a("a");
     ASSERT_TRUE(dispatchUntil({&a}, [&] { return a.joined.size() == 1; }));
     int later = 0;
-    a->ping("nobody", [](const OperationResult&) { throw std::runtime_error("no"); });
-    a->ping("nobody", [&later](const OperationResult&) { ++later; });
+    a->ping("missing", [](const OperationResult&) { throw std::runtime_error("no"); });
+    a->ping("missing", [&later](const OperationResult&) { ++later; });
     EXPECT_THROW(dispatchUntil({&a}, [] { return false; }), std::runtime_error);
     EXPECT_TRUE(dispatchUntil({&a}, [&] { return later == 1; }));
 }
@@ -430,7 +430,9 @@ TEST(Cluster, ErrorNamesInvalidSetting) {
     EXPECT_NE(createError([](Config& c) { c.advertise = "0.0.0.0"; }).find("0.0.0.0"),
               std::string::npos);
     for (const char* multicast : {"224.0.0.1", "255.255.255.255", "[ff02::1]:7946"}) {
-        EXPECT_NE(createError([&](Config& c) { c.advertise = multicast; }).find("others can reach"),
+        EXPECT_NE(createError([&](Config& c) {
+                      c.advertise = multicast;
+                  }).find("must not be a wildcard, multicast or broadcast address"),
                   std::string::npos);
     }
     EXPECT_NE(createError([](Config& c) { c.name.assign(256, 'n'); }).find("255"),

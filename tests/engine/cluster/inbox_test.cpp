@@ -48,7 +48,7 @@ TEST(Inbox, DeliversInFifoOrder) {
 TEST(Inbox, MergesAccumulatedChanges) {
     Inbox inbox;
     for (const Kind kind : {Kind::Join, Kind::Leave}) {
-        inbox.put(change(kind, "came and went"));
+        inbox.put(change(kind, "transient"));
     }
     for (const Kind kind : {Kind::Join, Kind::Update}) {
         inbox.put(change(kind, "new"));

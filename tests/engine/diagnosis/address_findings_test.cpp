@@ -26,8 +26,7 @@ TEST(AddressFindings, ReportsLoopbackAmongRoutableAddresses) {
     scenario.pollAll(memberNames("a", 3),
                      [](ViewBuilder& view) { view.alive("a-02").address("127.0.0.1:7946"); });
     EXPECT_EQ(scenario.text(CauseCode::BadAdvertiseAddress),
-              "a-02 tells everybody that it is at 127.0.0.1:7946, which is loopback: on another "
-              "host that is somebody else");
+              "Loopback advertise address: a-02 (127.0.0.1:7946)");
 }
 
 TEST(AddressFindings, ReportsUnpolledNodeMovingToLoopback) {
@@ -46,7 +45,8 @@ TEST(AddressFindings, ReportsUnpolledNodeMovingToLoopback) {
     address = "127.0.0.1:7946";
     for (int i = 0; i < 3; ++i) {
         round();
-        EXPECT_TRUE(scenario.text(CauseCode::BadAdvertiseAddress).starts_with("b tells everybody"));
+        EXPECT_TRUE(scenario.text(CauseCode::BadAdvertiseAddress)
+                        .starts_with("Loopback advertise address: b ("));
     }
 }
 
@@ -78,8 +78,7 @@ TEST(AddressFindings, ReportsUnspecifiedAddress) {
     scenario.pollAll(memberNames("a", 3),
                      [](ViewBuilder& view) { view.alive("a-02").address("0.0.0.0:7946"); });
     EXPECT_EQ(scenario.text(CauseCode::BadAdvertiseAddress),
-              "a-02 tells everybody that it is at 0.0.0.0:7946, which is no address that anybody "
-              "can dial");
+              "Invalid advertise address: a-02 (0.0.0.0:7946)");
 }
 
 TEST(AddressFindings, ReportsNameAtTwoAddresses) {
@@ -89,7 +88,10 @@ TEST(AddressFindings, ReportsNameAtTwoAddresses) {
         view.alive("db").address(isOutlier ? "10.9.9.2:7946" : "10.9.9.1:7946");
     });
     EXPECT_EQ(scenario.text(CauseCode::DuplicateName),
-              "db is at 10.9.9.1:7946 for a-01 and a-03, but at 10.9.9.2:7946 for a-02");
+              "Address conflict: db is listed at 10.9.9.1:7946 and 10.9.9.2:7946");
+    EXPECT_TRUE(
+        test::hasEvidence(scenario.find(CauseCode::DuplicateName), "10.9.9.1:7946: a-01 and a-03"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::DuplicateName), "10.9.9.2:7946: a-02"));
 }
 
 TEST(AddressFindings, ReportsNameAtTwoPortsOfOneHost) {
@@ -103,8 +105,11 @@ TEST(AddressFindings, ReportsNameAtTwoPortsOfOneHost) {
         view.polledAddress(self == "a-03" ? third : "127.0.0.1:700" + self.substr(3));
     });
     EXPECT_EQ(scenario.text(CauseCode::DuplicateName),
-              "a-03 is at 127.0.0.1:7003 for a-01 and a-02, but at 127.0.0.1:7004 for a-03")
+              "Address conflict: a-03 is listed at 127.0.0.1:7003 and 127.0.0.1:7004")
         << scenario.dump();
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::DuplicateName),
+                                  "127.0.0.1:7003: a-01 and a-02"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::DuplicateName), "127.0.0.1:7004: a-03"));
     EXPECT_EQ(scenario.text(CauseCode::BadAdvertiseAddress), "");
 }
 
@@ -124,7 +129,7 @@ TEST(AddressFindings, ReportsTwoNamesAtOneAddress) {
         view.alive("old").address("10.9.9.1:7946");
     });
     EXPECT_EQ(scenario.text(CauseCode::Restarting),
-              "new and old stand at one address, 10.9.9.1:7946");
+              "Shared address: new and old are listed at 10.9.9.1:7946");
     scenario.wait(5s).pollAll(memberNames("a", 3), [](ViewBuilder& view) {
         view.alive("new").address("10.9.9.1:7946");
         view.left("old").address("10.9.9.1:7946");
@@ -139,11 +144,12 @@ TEST(AddressFindings, ReportsConflictingGossipedAddress) {
     poller::GossipReceived alive = test::aliveGossip("a-02", "a-03", 5);
     alive.address = *base::Endpoint::parse("10.9.9.9:7946");
     scenario.feed(alive);
-    EXPECT_TRUE(scenario.findings().empty()) << "the tables may follow";
+    EXPECT_TRUE(scenario.findings().empty()) << "the member lists may not be updated yet";
     scenario.wait(10s).pollAll(all);
-    EXPECT_NE(scenario.text(CauseCode::DuplicateName).find("10.9.9.9:7946 for gossip from a-03"),
-              std::string::npos)
+    EXPECT_NE(scenario.text(CauseCode::DuplicateName).find("and 10.9.9.9:7946"), std::string::npos)
         << scenario.dump();
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::DuplicateName),
+                                  "10.9.9.9:7946: gossip from a-03"));
 }
 
 TEST(AddressFindings, ReportsSourceAddressMismatch) {
@@ -152,9 +158,10 @@ TEST(AddressFindings, ReportsSourceAddressMismatch) {
     scenario.feed(makeReverseProbe("a-02", "172.17.0.2:7946", "10.1.1.1:7946"));
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
     scenario.feed(makeReverseProbe("a-02", "172.17.0.2:7946", "10.1.1.1:7946"));
-    EXPECT_EQ(scenario.text(CauseCode::BehindNat),
-              "packets of a-02 come from 10.1.1.1:7946, though it says that it is at "
-              "172.17.0.2:7946");
+    EXPECT_EQ(scenario.text(CauseCode::BehindNat), "NAT or wrong advertise address: a-02");
+    EXPECT_TRUE(test::evidenceContains(
+        scenario.find(CauseCode::BehindNat),
+        "pings came from 10.1.1.1:7946, but the node advertises 172.17.0.2:7946"));
     scenario.feed(makeReverseProbe("a-02", "10.1.1.1:7946", "[::ffff:10.1.1.1]:7946"));
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
@@ -165,7 +172,8 @@ TEST(AddressFindings, ReportsUnexpectedNameAtAddress) {
     poller::ReverseProbeReceived probe = makeReverseProbe("a-02", "10.1.1.1:7946", "10.1.1.1:7946");
     probe.advertisedName = "thief";
     scenario.feed(probe).feed(probe);
-    EXPECT_EQ(scenario.text(CauseCode::AnotherName), "at the address of a-02 answers thief");
+    EXPECT_EQ(scenario.text(CauseCode::AnotherName),
+              "Unexpected node: thief responds at the address of a-02");
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 
 #include "engine/diagnosis/analyzer.h"
 #include "tests/support/analyzed_cluster.h"
+#include "tests/support/analyzer_fixture.h"
 
 namespace swimscope::diagnosis {
 namespace {
@@ -174,9 +175,10 @@ TEST(AnalyzerSimulation, ReportsPartitionWithBothGroups) {
         analysis.run(20s);
         const Finding* split = analysis.find(CauseCode::Partition);
         ASSERT_NE(split, nullptr) << analysis.dump();
-        EXPECT_EQ(split->text.english(),
-                  "split in two: n-0001, n-0002, n-0003, n-0004 and 2 more | n-0007, n-0008, "
-                  "n-0009 and n-0010");
+        EXPECT_EQ(split->text.english(), "Network partition: 2 groups (6 + 4 nodes)");
+        EXPECT_TRUE(
+            test::evidenceContains(split, "n-0001, n-0002, n-0003, n-0004, n-0005 and n-0006"));
+        EXPECT_TRUE(test::evidenceContains(split, "n-0007, n-0008, n-0009 and n-0010"));
     }
 }
 
@@ -189,7 +191,9 @@ TEST(AnalyzerSimulation, ReportsDirectionOfOneWayLink) {
         ASSERT_TRUE(analysis.waitForFinding(CauseCode::LinkOneWay, "n-0002>n-0003", 30s))
             << analysis.dump();
         EXPECT_EQ(analysis.find(CauseCode::LinkOneWay)->text.english(),
-                  "packets of n-0002 do not arrive at n-0003; packets of n-0003 arrive at n-0002");
+                  "One-way link: packets from n-0002 to n-0003 are dropped");
+        EXPECT_TRUE(test::evidenceContains(analysis.find(CauseCode::LinkOneWay),
+                                           "the reverse direction works"));
     }
 }
 

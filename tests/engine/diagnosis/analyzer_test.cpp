@@ -2,6 +2,7 @@
 #include "engine/diagnosis/analyzer.h"
 
 #include <map>
+#include <set>
 
 #include <gtest/gtest.h>
 
@@ -40,7 +41,8 @@ TEST(Analyzer, ReportsHealthyCluster) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
     EXPECT_EQ(scenario.status().counts.alive, 7u);
     EXPECT_TRUE(scenario.status().headline.healthy);
-    EXPECT_EQ(scenario.status().headline.text.english(), "All 7 members answer and agree.");
+    EXPECT_EQ(scenario.status().headline.text.english(),
+              "Healthy: all 7 nodes alive, views consistent");
 }
 
 TEST(Analyzer, StableMemberBecomesSuspectImmediately) {
@@ -99,7 +101,8 @@ TEST(Analyzer, DeadSwimscopeNodeIsCountedButNotReported) {
     EXPECT_TRUE(scenario.status().headline.healthy);
     EXPECT_EQ(scenario.status().counts.dead, 1u);
     EXPECT_EQ(scenario.status().headline.text.english(),
-              "All 3 members answer and agree. watcher, a Swimscope, ended without leaving.");
+              "Healthy: all 3 nodes alive, views consistent (Swimscope node watcher exited without "
+              "leaving)");
 }
 
 TEST(Analyzer, ReportsDeathAtMaximumIncarnation) {
@@ -108,7 +111,8 @@ TEST(Analyzer, ReportsDeathAtMaximumIncarnation) {
     scenario.pollRound(all);
     scenario.wait(5s).pollRound(
         all, [](ViewBuilder& view) { view.row("a-04", poller::ReportedState::Dead, 0xffffffff); });
-    const bool reported = scenario.dump().find("no refutation is possible") != std::string::npos;
+    const bool reported =
+        scenario.dump().find("maximum incarnation, cannot refute") != std::string::npos;
     EXPECT_TRUE(reported) << scenario.dump();
 }
 
@@ -128,7 +132,11 @@ TEST(Analyzer, RespondingNodeIsNeverDead) {
         EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Partition);
         EXPECT_EQ(scenario.status().partitions.size(), 2u);
         EXPECT_EQ(scenario.status().headline.text.english(),
-                  "split in two: db-1, db-2, db-3 and db-4 | web-1, web-2 and web-3");
+                  "Network partition: 2 groups (4 + 3 nodes)");
+        EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::Partition),
+                                           "db-1, db-2, db-3 and db-4 report"));
+        EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::Partition),
+                                           "web-1, web-2 and web-3 report"));
     }
 }
 
@@ -176,7 +184,7 @@ TEST(Analyzer, NodesKnownOnlyToSerfAreDeadNotPartitioned) {
     });
     EXPECT_EQ(scenario.count(CauseCode::Partition), 0u) << scenario.dump();
     EXPECT_EQ(scenario.count(CauseCode::Dead), 3u) << scenario.dump();
-    EXPECT_EQ(scenario.status().headline.text.english(), "3 members are dead: n3, n4 and n5");
+    EXPECT_EQ(scenario.status().headline.text.english(), "3 nodes down: n3, n4 and n5");
 }
 
 TEST(Analyzer, DropsUnidentifiedViewOnceAddressIsIdentified) {
@@ -200,12 +208,12 @@ TEST(Analyzer, ReportsConflictWithLocalName) {
     scenario.analyzer().handle(scenario.now(),
                                swim::Event(swim::NameTaken{test::addressForName("twin")}));
     EXPECT_EQ(scenario.count(CauseCode::DuplicateName), 0u)
-        << "it may be the one that we were before";
+        << "the entry may belong to an earlier run of the local node";
     scenario.analyzer().handle(scenario.now(), swim::Event(swim::ProbeAnswered{
                                                    "twin", swim::ProbeKind::Application, {}, {}}));
-    EXPECT_EQ(scenario.text(CauseCode::DuplicateName), "the name twin is taken by " +
-                                                           test::addressForName("twin").toString() +
-                                                           ", so nobody lists us");
+    EXPECT_EQ(
+        scenario.text(CauseCode::DuplicateName),
+        "Duplicate node name: twin is already used by " + test::addressForName("twin").toString());
     scenario.analyzer().handle(scenario.now(), swim::Event(swim::NameTaken{}));
     EXPECT_EQ(scenario.status().counts.all(), 2u);
 }
@@ -229,7 +237,7 @@ TEST(Analyzer, SeparateClustersWithDeadNodeAreNotAPartition) {
         view.state(serfState({"b1", "b2"}));
     });
     EXPECT_EQ(scenario.text(CauseCode::Partition),
-              "these are 2 clusters that know nothing of each other");
+              "Separate clusters: 2 clusters with no nodes in common");
     EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
 }
 
@@ -449,7 +457,7 @@ TEST(Analyzer, FlappingLocalNetworkBlamesNoNode) {
         scenario.status();
     }
     for (const diagnosis::Finding& finding : scenario.findings()) {
-        EXPECT_STREQ(diagnosis::causeName(finding.cause), "we-are-cut-off") << scenario.dump();
+        EXPECT_STREQ(diagnosis::causeName(finding.cause), "connection-lost") << scenario.dump();
     }
     for (const std::string& name : all) {
         EXPECT_TRUE(scenario.status().find(name)->history()->absences.empty()) << name;
@@ -489,7 +497,7 @@ TEST(Analyzer, NameConflictDoesNotAffectExistingNode) {
     scenario.feedView(local.polledAddress("10.9.9.9:7946")
                           .alive("a-01", 1)
                           .address("10.9.9.9:7946")
-                          .meta("ours"));
+                          .meta("local"));
     scenario.analyzer().handleLocalLeave("10.9.9.9:7946");
     for (int i = 0; i < 4; ++i) {
         EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
@@ -509,8 +517,8 @@ TEST(Analyzer, AdvisesJoinOnlyIfRefutationIsPossible) {
         const diagnosis::Finding* finding = scenario.find(CauseCode::StaleIncarnation);
         return finding ? finding->advice.english() : scenario.dump();
     };
-    EXPECT_EQ(advice(100), "Let x join y: it then hears of its death and refutes it.");
-    EXPECT_EQ(advice(swim::kMaxIncarnation).find("No refutation is possible"), 0u);
+    EXPECT_EQ(advice(100), "Join x to y. The node will then receive its dead state and refute it.");
+    EXPECT_EQ(advice(swim::kMaxIncarnation).find("Restart x after its peers have reaped it"), 0u);
 }
 
 TEST(Analyzer, UdpBlockedKeepsStartTimeAfterFailedFetch) {
@@ -565,8 +573,7 @@ TEST(Analyzer, LocalProbesDetectBlockedUdp) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
     EXPECT_EQ(scenario.loss(), 0.0);
     scenario.rounds(8, JoinedScenario::makeAck("c", swim::ProbeKind::Stream));
-    EXPECT_EQ(scenario.text(CauseCode::UdpBlocked),
-              "c answers over TCP, but no ping reaches it: UDP is blocked");
+    EXPECT_EQ(scenario.text(CauseCode::UdpBlocked), "UDP blocked: c (responds over TCP only)");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     EXPECT_EQ(scenario.loss(), 1.0);
     scenario.rounds(8, JoinedScenario::makeAck("c"));
@@ -590,8 +597,56 @@ TEST(Analyzer, RestoredLocalUdpDoesNotBlameUnpingedNodes) {
     for (const std::string& node : all) {
         ping(node, 1ms);
         scenario.pollRound(all);
-        EXPECT_EQ(scenario.dump().find("no ping reaches it"), std::string::npos) << scenario.dump();
+        EXPECT_EQ(scenario.dump().find("responds over TCP only"), std::string::npos)
+            << scenario.dump();
     }
+}
+
+/// Runs enough one-second rounds to detect blocked UDP. Each round pings and polls all `nodes`, and
+/// only those in `acking` ack their pings.
+void pingAndPoll(AnalyzerFixture& scenario, const std::vector<std::string>& nodes,
+                 const std::set<std::string>& acking) {
+    for (int i = 0; i < 10; ++i) {
+        scenario.wait(1s);
+        for (const std::string& node : nodes) {
+            const auto rtt =
+                acking.contains(node) ? std::optional<base::Duration>(1ms) : std::nullopt;
+            scenario.feed(poller::PingCompleted{node, test::addressForName(node), rtt, {}});
+        }
+        scenario.pollRound(nodes);
+    }
+}
+
+TEST(Analyzer, UdpIsAvailableWhileAnyNodeAcks) {
+    AnalyzerFixture scenario;
+    const std::vector<std::string> all{"a", "b", "c"};
+    scenario.pollRound(all);
+    EXPECT_FALSE(scenario.analyzer().isUdpUnavailable()) << "no ping was sent yet";
+    pingAndPoll(scenario, all, {"c"});
+    EXPECT_FALSE(scenario.analyzer().isUdpUnavailable());
+    pingAndPoll(scenario, all, {});
+    EXPECT_TRUE(scenario.analyzer().isUdpUnavailable());
+}
+
+TEST(Analyzer, UdpIsUnavailableIfTwoNodesRespondOnlyOverTcp) {
+    AnalyzerFixture scenario;
+    const std::vector<std::string> all{"a", "b"};
+    scenario.pollRound(all);
+    pingAndPoll(scenario, {"a"}, {});
+    EXPECT_FALSE(scenario.analyzer().isUdpUnavailable()) << "b was not pinged yet";
+    pingAndPoll(scenario, all, {});
+    EXPECT_TRUE(scenario.analyzer().isUdpUnavailable());
+    scenario.feed(poller::PingCompleted{"b", test::addressForName("b"), 1ms, {}});
+    EXPECT_FALSE(scenario.analyzer().isUdpUnavailable());
+}
+
+TEST(Analyzer, UdpIsUnavailableIfOnlyRespondingNodeLosesAllPings) {
+    AnalyzerFixture scenario;
+    scenario.pollRound({"a"}).feedNoResponse("b", poller::FetchError::TimedOut);
+    pingAndPoll(scenario, {"a"}, {});
+    EXPECT_TRUE(scenario.analyzer().isUdpUnavailable());
+    scenario.feed(poller::PingCompleted{"a", test::addressForName("a"), 1ms, {}});
+    EXPECT_FALSE(scenario.analyzer().isUdpUnavailable());
 }
 
 TEST(Analyzer, AdvisesCheckingProcessesThatNowRefuse) {
@@ -609,9 +664,14 @@ TEST(Analyzer, AdvisesCheckingProcessesThatNowRefuse) {
         return unreachable ? unreachable->advice.english() : scenario.dump();
     };
     using poller::FetchError;
-    EXPECT_TRUE(advice(true, FetchError::Refused).starts_with("Where 2 of them answered before"));
-    EXPECT_TRUE(advice(false, FetchError::Refused).starts_with("What they say is not known"));
-    EXPECT_TRUE(advice(true, FetchError::TimedOut).starts_with("What they say is not known"));
+    EXPECT_TRUE(
+        advice(true, FetchError::Refused)
+            .starts_with("Check whether the processes are still running or a firewall rejects this "
+                         "host. Connections are now refused by 2 of these nodes"));
+    EXPECT_TRUE(advice(false, FetchError::Refused)
+                    .starts_with("Check whether these addresses are reachable"));
+    EXPECT_TRUE(advice(true, FetchError::TimedOut)
+                    .starts_with("Check whether these addresses are reachable"));
 }
 
 TEST(Analyzer, AdvisesRestartForRefusingNodeThatIsStillListed) {
@@ -627,7 +687,7 @@ TEST(Analyzer, AdvisesRestartForRefusingNodeThatIsStillListed) {
     });
     const Finding* dead = scenario.find(CauseCode::Dead);
     ASSERT_TRUE(dead) << scenario.dump();
-    EXPECT_TRUE(dead->advice.english().starts_with("Start c again, unless it is coming back"));
+    EXPECT_TRUE(dead->advice.english().starts_with("Restart c unless it is already starting"));
 }
 
 TEST(Analyzer, IndirectAckRulesOutBlockedUdp) {
@@ -830,7 +890,7 @@ TEST(Analyzer, CrashIsNotReportedAsHarmlessRestart) {
     scenario.wait(5s).feedNoResponse("a-04", poller::FetchError::Refused);
     scenario.pollRound(memberNames("a", 3), [](ViewBuilder& view) { view.suspect("a-04"); });
     ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-    EXPECT_EQ(scenario.findings()[0].advice.english().find("Nothing needs to be done"),
+    EXPECT_EQ(scenario.findings()[0].advice.english().find("No action is needed"),
               std::string::npos);
 }
 
@@ -840,7 +900,7 @@ TEST(Analyzer, AdviceDoesNotAssumeSuspectedNodeRuns) {
     scenario.pollRound(all).wait(1s).feed(test::suspectGossip("a-01", "a-04", "a-01"));
     const Finding* suspicion = scenario.find(CauseCode::Suspected);
     ASSERT_NE(suspicion, nullptr) << scenario.dump();
-    EXPECT_EQ(suspicion->advice.english().find("It runs"), std::string::npos);
+    EXPECT_EQ(suspicion->advice.english().find("The node is running"), std::string::npos);
 }
 
 TEST(Analyzer, TagChangeShowsOldAndNewValue) {
@@ -855,7 +915,7 @@ TEST(Analyzer, TagChangeShowsOldAndNewValue) {
     scenario.status();
     const std::vector<Change> changes = scenario.analyzer().takeChanges();
     ASSERT_EQ(changes.size(), 1u);
-    EXPECT_EQ(changes[0].text.english(), "a-01 changed its tags: version from 1.2 to 1.3");
+    EXPECT_EQ(changes[0].text.english(), "Tags updated on a-01: changed version from 1.2 to 1.3");
 }
 
 TEST(Analyzer, RestoresMembersFromEarlierRun) {
@@ -868,7 +928,8 @@ TEST(Analyzer, RestoresMembersFromEarlierRun) {
          {"a-03", test::addressForName("a-03"), Verdict::Alive, now - 2h, now - 1h}});
     const base::Instant begun = scenario.now();
     scenario.pollRound(memberNames("a", 2));
-    EXPECT_GE(scenario.status().find("a-02")->since(), begun) << "nobody watched before";
+    EXPECT_GE(scenario.status().find("a-02")->since(), begun)
+        << "the node was not observed earlier";
     EXPECT_TRUE(scenario.status().find("a-02")->sinceIsUpperBound());
     ASSERT_NE(scenario.status().find("a-03"), nullptr);
     EXPECT_EQ(scenario.status().find("a-03")->verdict(), Verdict::Dead);
@@ -897,7 +958,7 @@ TEST(Analyzer, UnpolledNodeIsNotReportedUnresponsive) {
     AnalyzerFixture scenario;
     scenario.pollAll({"a-01"}, [](ViewBuilder& view) { view.alive("a-02").alive("a-03"); });
     EXPECT_EQ(scenario.status().headline.text.english(),
-              "1 of 3 members were asked: they answer and agree; the others are not measured.");
+              "1 of 3 nodes polled, no issues found so far");
 }
 
 TEST(Analyzer, InitialStateHasUnknownOnset) {
@@ -933,9 +994,9 @@ TEST(Analyzer, ObservedChangeHasExactOnset) {
         scenario.wait(5s);
     }
     scenario.pollRound(memberNames("a", 5));
-    EXPECT_FALSE(scenario.status().find("a-05")->sinceIsUpperBound()) << "it came just now";
+    EXPECT_FALSE(scenario.status().find("a-05")->sinceIsUpperBound()) << "the node has just joined";
     EXPECT_FALSE(scenario.status().find("a-04")->sinceIsUpperBound())
-        << "it is back since just now";
+        << "the node has just recovered";
 }
 
 TEST(Analyzer, ChangeDuringConnectionLossHasUnknownOnset) {
@@ -1021,7 +1082,7 @@ TEST(Analyzer, GracefulRollingRestartIsOneInfoFinding) {
         EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Restarting);
         EXPECT_EQ(scenario.findings()[0].severity, Severity::Info);
     }
-    EXPECT_EQ(scenario.text(CauseCode::Restarting).rfind("6 members were restarted", 0), 0u)
+    EXPECT_EQ(scenario.text(CauseCode::Restarting).rfind("6 nodes restarted", 0), 0u)
         << scenario.dump();
 }
 
@@ -1071,7 +1132,7 @@ TEST(Analyzer, DeadNodesSupersedeFlapping) {
     }
     ASSERT_EQ(scenario.count(CauseCode::Flapping), 1u) << scenario.dump();
     takeDown(scenario, all, {"a-02", "a-03", "a-04", "a-05"}, 4);
-    EXPECT_EQ(scenario.status().headline.text.english().rfind("4 members are dead", 0), 0u)
+    EXPECT_EQ(scenario.status().headline.text.english().rfind("4 nodes down", 0), 0u)
         << scenario.dump();
     EXPECT_EQ(scenario.count(CauseCode::Flapping), 0u) << scenario.dump();
     // The node has restarted, so its earlier flapping no longer counts.
@@ -1098,9 +1159,10 @@ TEST(Analyzer, NewNameAtDeadNodesAddressIsSuccessor) {
     round([&](ViewBuilder& view) {
         view.dead("z-old").address(address).alive("b-new").address(address);
     });
-    EXPECT_NE(scenario.dump().find("z-old was started anew as b-new"), std::string::npos)
+    EXPECT_NE(scenario.dump().find("Node restarted with a new name: b-new (was z-old)"),
+              std::string::npos)
         << scenario.dump();
-    EXPECT_EQ(scenario.dump().find("b-new was started anew"), std::string::npos) << scenario.dump();
+    EXPECT_EQ(scenario.dump().find("(was b-new)"), std::string::npos) << scenario.dump();
 }
 
 /// One host joins repeatedly under alternating names.
@@ -1148,9 +1210,10 @@ TEST(Analyzer, ReportsNewHostRejectedUnderDeadNodesName) {
         scenario.feedView(view);
     }
     EXPECT_EQ(scenario.text(CauseCode::DuplicateName),
-              "w runs at 10.9.0.6:7946, and 3 observers refuse it there: they still know its name "
-              "at 10.9.0.5:7946, where it is dead")
+              "Name conflict: w is rejected at its new address 10.9.0.6:7946")
         << scenario.dump();
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::DuplicateName),
+                                  "The name is still listed as dead at 10.9.0.5:7946 by 3 nodes"));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
@@ -1172,7 +1235,8 @@ TEST(Analyzer, NodeAtKnownAddressIsNotReplacedHost) {
             .address("192.168.0.6:7946");
         scenario.feedView(view);
     }
-    EXPECT_EQ(scenario.dump().find("refuse it there"), std::string::npos) << scenario.dump();
+    EXPECT_EQ(scenario.dump().find("is rejected at its new address"), std::string::npos)
+        << scenario.dump();
 }
 
 TEST(Analyzer, RefusesToAcknowledgeALiveNode) {
@@ -1276,8 +1340,7 @@ TEST(Analyzer, ReportsSwappedAddresses) {
             .address("10.0.0.2:7946");
         scenario.feedView(view);
     }
-    EXPECT_EQ(scenario.text(CauseCode::SwappedAddresses),
-              "a and b advertise each other's address: swap them");
+    EXPECT_EQ(scenario.text(CauseCode::SwappedAddresses), "Swapped advertise addresses: a and b");
 }
 
 TEST(Analyzer, WrongAddressIsNotReportedAsIsolation) {
@@ -1331,7 +1394,7 @@ TEST(Analyzer, DetectsStaleLeaveIntentFromLamportTimes) {
         });
     }
     EXPECT_EQ(scenario.text(CauseCode::StaleLeaveIntent),
-              "n1 holds an old order that n2 should leave, and calls it leaving though it lives");
+              "Stale leave intent: n1 lists running node n2 as leaving");
 }
 
 TEST(Analyzer, StaleLeaveIntentPersistsAfterPushPull) {
@@ -1423,17 +1486,20 @@ TEST(Analyzer, ReportsMergeAtReusedAddress) {
     mergeAtReusedAddress(scenario, [](ViewBuilder& view) {
         view.row("b2", poller::ReportedState::Dead, 1).address("10.0.0.8:7946");
     });
-    EXPECT_EQ(scenario.text(CauseCode::Merged), "two clusters have become one: a1 and b1 and b3")
+    EXPECT_EQ(scenario.text(CauseCode::Merged), "Two clusters merged (1 + 2 nodes)")
         << scenario.dump();
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Merged), "Existing nodes: a1"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Merged), "New nodes: b1 and b3"));
     EXPECT_EQ(scenario.find(CauseCode::Merged)->severity, Severity::Critical);
 }
 
 TEST(Analyzer, RenameWithOneJoinIsOnlyPossibleMerge) {
     AnalyzerFixture scenario;
     mergeAtReusedAddress(scenario, [](ViewBuilder&) {});
-    EXPECT_EQ(scenario.text(CauseCode::Merged),
-              "two clusters have probably become one: a1 and b1 and b3")
+    EXPECT_EQ(scenario.text(CauseCode::Merged), "Two clusters probably merged (1 + 2 nodes)")
         << scenario.dump();
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Merged), "Existing nodes: a1"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Merged), "New nodes: b1 and b3"));
     EXPECT_EQ(scenario.find(CauseCode::Merged)->severity, Severity::Info);
 }
 
@@ -1477,7 +1543,7 @@ TEST(Analyzer, ReportsRespondingNodeThatPeersListAsLeft) {
         });
     }
     EXPECT_EQ(scenario.text(CauseCode::Suspected),
-              "c answers us, and has left for 2 of 2 observers")
+              "c is responding but is marked as left by 2 of 2 nodes")
         << scenario.dump();
     EXPECT_FALSE(scenario.status().headline.healthy);
 }
@@ -1492,8 +1558,7 @@ TEST(Analyzer, SelfReportedLeaveOverridesPeers) {
                      1);
         });
     }
-    EXPECT_EQ(scenario.text(CauseCode::LeftButRunning),
-              "c has left the cluster, and its process goes on running")
+    EXPECT_EQ(scenario.text(CauseCode::LeftButRunning), "Node left but is still running: c")
         << scenario.dump();
 }
 
@@ -1503,8 +1568,7 @@ TEST(Analyzer, SelfReapedNodeCountsAsLeftButRunning) {
         scenario.wait(5s).pollRound({"a", "b"}, [](ViewBuilder& view) { view.alive("c"); });
         scenario.feedView(ViewBuilder("c").alive("a").alive("b"));
     }
-    EXPECT_EQ(scenario.text(CauseCode::LeftButRunning),
-              "c has left the cluster, and its process goes on running")
+    EXPECT_EQ(scenario.text(CauseCode::LeftButRunning), "Node left but is still running: c")
         << scenario.dump();
 }
 
@@ -1527,9 +1591,8 @@ TEST(Analyzer, DetectsDuplicateNameInSinglePoll) {
         ViewBuilder view("twin");
         scenario.feedView(view.polledAddress(address).alive("twin").address(address));
     }
-    EXPECT_NE(
-        scenario.text(CauseCode::DuplicateName).find("twin answers at 10.0.0.1:7946 and 10.0.0.2:"),
-        std::string::npos)
+    EXPECT_NE(scenario.text(CauseCode::DuplicateName).find("twin at 10.0.0.1:7946 and 10.0.0.2:"),
+              std::string::npos)
         << scenario.dump();
     EXPECT_FALSE(scenario.status().headline.healthy);
 }
@@ -1542,7 +1605,7 @@ TEST(Analyzer, UnreachableSeedPreventsHealthyHeadline) {
     silent.error = poller::FetchError::Refused;
     scenario.feed(silent);
     EXPECT_EQ(scenario.status().headline.text.english(),
-              "3 members answer, and nobody could be read at 10.9.9.9:7946.");
+              "3 nodes responding, cannot poll 10.9.9.9:7946");
     EXPECT_FALSE(scenario.status().headline.healthy);
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
@@ -1564,7 +1627,7 @@ TEST(Analyzer, BlamesObserverThatMissesSeveralNodes) {
     }
     ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     EXPECT_EQ(scenario.findings()[0].text.english(),
-              "d does not list b and c, whom the others hold alive");
+              "Incomplete member list: d does not list b and c");
     EXPECT_EQ(scenario.findings()[0].nodes[0], "d");
 }
 
@@ -1604,7 +1667,7 @@ TEST(Analyzer, MassJoinIsOneChangeAndSharesEqualEvaluations) {
     const std::vector<Change> changes = scenario.analyzer().takeChanges();
     ASSERT_FALSE(changes.empty());
     EXPECT_EQ(changes.front().newcomers.size(), 400u);
-    EXPECT_NE(scenario.dump().find("399 members came at once"), std::string::npos)
+    EXPECT_NE(scenario.dump().find("399 nodes joined at once"), std::string::npos)
         << scenario.dump();
 }
 

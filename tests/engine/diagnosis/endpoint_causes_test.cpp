@@ -54,13 +54,13 @@ TEST(EndpointCauses, EverySymptomHasACause) {
 TEST(EndpointCauses, NeverSelectsExcludedCause) {
     const std::pair<EndpointSigns, const char*> all[] = {
         // A process that answers a ping is not hung.
-        {{Unresponsive, UdpAck}, "out-of-handles"},
+        {{Unresponsive, UdpAck}, "fd-exhaustion"},
         {{Unresponsive, NoAck}, "hung"},
-        {{Unresponsive, NoAck, TcpAck}, "stuck-callback"},
+        {{Unresponsive, NoAck, TcpAck}, "gossip-stalled"},
         // If this host blocks the outgoing packet, the missing ack proves nothing about the remote
         // node.
-        {{Refused, NoAck, Forbidden}, "own-firewall"},
-        {{MemberList, NoAck, Forbidden}, "own-firewall"},
+        {{Refused, NoAck, Forbidden}, "local-firewall"},
+        {{MemberList, NoAck, Forbidden}, "local-firewall"},
         {{Refused, NoAck}, "nothing-listens"},
         {{Refused, UdpAck}, "tcp-blocked"},
         {{NoRoute, UdpAck}, "tcp-blocked"},
@@ -74,10 +74,10 @@ TEST(EndpointCauses, NeverSelectsExcludedCause) {
         {{KeyRefused, NoAck, OtherKeyAccepted, MemberList}, "key-order"},
         {{Encrypted, NoAck}, "no-key"},
         {{MemberList, NoAck}, "udp-blocked"},
-        {{MemberList, UnexpectedName, Swapped, UdpAck}, "crossed-addresses"},
+        {{MemberList, UnexpectedName, Swapped, UdpAck}, "swapped-addresses"},
         {{MemberList, UnexpectedName, UdpAck}, "another-name"},
-        {{MemberList, NameVaries, NoAck}, "balanced-address"},
-        {{MemberList, NameVaries, SharedAddress, UdpAck}, "one-address-two-hosts"},
+        {{MemberList, NameVaries, NoAck}, "load-balancer"},
+        {{MemberList, NameVaries, SharedAddress, UdpAck}, "duplicate-address"},
     };
     for (const auto& [signs, name] : all) {
         EXPECT_EQ(causeFor(signs), name);

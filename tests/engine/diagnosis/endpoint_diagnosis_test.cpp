@@ -69,7 +69,7 @@ TEST(EndpointDiagnosis, ReportsHealthyMember) {
     member.attachTo(peer);
     const auto finding = diagnoseAt(peer, kAddress, "a");
     expectComplete(finding, kHealthy);
-    EXPECT_TRUE(mentions(joinLines(finding->evidence), "ack after"))
+    EXPECT_TRUE(mentions(joinLines(finding->evidence), "ack received in"))
         << joinLines(finding->evidence);
     EXPECT_EQ(finding->bytes.front(), 0x06);
 }
@@ -93,8 +93,8 @@ TEST(EndpointDiagnosis, ChecksInboundReachabilityBeforeJoin) {
     member.canReachPoller = false;
     finding = diagnoseForJoin(member, localAddress);
     EXPECT_EQ(finding.inbound, InboundStatus::Closed);
-    EXPECT_TRUE(finding.healthy()) << "it can be read as well as any other";
-    EXPECT_TRUE(mentions(finding.joinAdvice.english(), "read the cluster instead"));
+    EXPECT_TRUE(finding.healthy()) << "the node can still be observed";
+    EXPECT_TRUE(mentions(finding.joinAdvice.english(), "suspect it. Use Observe mode instead"));
 
     member.udp = false;
     finding = diagnoseForJoin(member, localAddress);
@@ -175,7 +175,7 @@ TEST(EndpointDiagnosis, ReportsNoRoute) {
     ScriptedPeer peer;
     peer.dial = [](const auto&) { return "silence"; };
     expectComplete(diagnoseAt(peer), CauseCode::NoRoute);
-    EXPECT_LE(peer.now - base::Instant{1h}, 11s) << "about the stream's timeout";
+    EXPECT_LE(peer.now - base::Instant{1h}, 11s) << "expected about one TCP timeout";
 }
 
 TEST(EndpointDiagnosis, ReportsHungProcess) {
@@ -183,7 +183,7 @@ TEST(EndpointDiagnosis, ReportsHungProcess) {
     const auto finding = diagnoseAt(peer);
     expectComplete(finding, CauseCode::Hung);
     EXPECT_TRUE(finding->bytes.empty());
-    EXPECT_LE(peer.now - base::Instant{1h}, 11s) << "about the stream's timeout";
+    EXPECT_LE(peer.now - base::Instant{1h}, 11s) << "expected about one TCP timeout";
 }
 
 TEST(EndpointDiagnosis, ReportsMissingLabel) {
@@ -193,7 +193,7 @@ TEST(EndpointDiagnosis, ReportsMissingLabel) {
     member.attachTo(peer);
     const auto finding = diagnoseAt(peer);
     expectComplete(finding, CauseCode::Label);
-    EXPECT_TRUE(mentions(finding->text.english(), "we have none")) << finding->text.english();
+    EXPECT_TRUE(mentions(finding->text.english(), "none is configured")) << finding->text.english();
 }
 
 TEST(EndpointDiagnosis, ReportsWrongLabel) {
@@ -205,7 +205,7 @@ TEST(EndpointDiagnosis, ReportsWrongLabel) {
     member.attachTo(peer);
     const auto finding = diagnoseAt(peer);
     expectComplete(finding, CauseCode::Label);
-    EXPECT_TRUE(mentions(finding->text.english(), "another label than 'us'"))
+    EXPECT_TRUE(mentions(finding->text.english(), "label 'us' does not match"))
         << finding->text.english();
 }
 
@@ -217,7 +217,8 @@ TEST(EndpointDiagnosis, ReportsUnexpectedLabel) {
     member.attachTo(peer);
     const auto finding = diagnoseAt(peer);
     expectComplete(finding, CauseCode::Label);
-    EXPECT_TRUE(mentions(finding->text.english(), "takes no label")) << finding->text.english();
+    EXPECT_TRUE(mentions(finding->text.english(), "does not use a label"))
+        << finding->text.english();
 }
 
 TEST(EndpointDiagnosis, ClosingServerWithoutLabelSupportIsNotMemberlist) {
@@ -238,7 +239,7 @@ TEST(EndpointDiagnosis, BusyMemberIsNotLabelMismatch) {
     member.attachTo(peer);
     const auto finding = diagnoseAt(peer);
     expectComplete(finding, CauseCode::Busy);
-    EXPECT_TRUE(mentions(finding->text.english(), "answers a ping")) << finding->text.english();
+    EXPECT_TRUE(mentions(finding->text.english(), "responds to pings")) << finding->text.english();
 }
 
 TEST(EndpointDiagnosis, ReportsMissingKeyWithEncryptionVersion) {
@@ -292,7 +293,8 @@ TEST(EndpointDiagnosis, DetectsEncryptionRollout) {
     member.attachTo(peer);
     const auto finding = diagnoseAt(peer);
     expectComplete(finding, CauseCode::PartlyEncrypted);
-    EXPECT_TRUE(mentions(finding->text.english(), "rolled out")) << finding->text.english();
+    EXPECT_TRUE(mentions(finding->text.english(), "only partly enabled"))
+        << finding->text.english();
 }
 
 TEST(EndpointDiagnosis, DetectsHttpServerThatRepliesImmediately) {
@@ -358,7 +360,8 @@ TEST(EndpointDiagnosis, DetectsDskitTransport) {
     const auto finding = diagnoseAt(peer);
     expectComplete(finding, CauseCode::OtherTransport);
     EXPECT_TRUE(finding->responds);
-    EXPECT_TRUE(mentions(joinLines(finding->evidence), "byte 02")) << joinLines(finding->evidence);
+    EXPECT_TRUE(mentions(joinLines(finding->evidence), "prefix 0x02"))
+        << joinLines(finding->evidence);
 }
 
 TEST(EndpointDiagnosis, ReportsBlockedUdp) {
@@ -368,7 +371,7 @@ TEST(EndpointDiagnosis, ReportsBlockedUdp) {
     member.attachTo(peer);
     const auto finding = diagnoseAt(peer);
     expectComplete(finding, CauseCode::UdpBlocked);
-    EXPECT_TRUE(mentions(joinLines(finding->evidence), "no ack to 3"))
+    EXPECT_TRUE(mentions(joinLines(finding->evidence), "no ack, 3 sent"))
         << joinLines(finding->evidence);
 }
 
@@ -456,7 +459,7 @@ TEST(EndpointDiagnosis, TimesOutOnStalledMemberList) {
         return answer;
     };
     expectComplete(diagnoseAt(peer), CauseCode::BrokenOff);
-    EXPECT_LE(peer.now - base::Instant{1h}, 11s) << "about the stream's timeout";
+    EXPECT_LE(peer.now - base::Instant{1h}, 11s) << "expected about one TCP timeout";
 }
 
 TEST(EndpointDiagnosis, ReportsLocalFirewallForAnyTcpResult) {
@@ -476,7 +479,7 @@ TEST(EndpointDiagnosis, ReportsNoLocalNetwork) {
     peer.dialFailure = io::Failure::NoNetwork;
     const auto finding = diagnoseAt(peer);
     expectComplete(finding, CauseCode::NoRoute);
-    EXPECT_TRUE(mentions(finding->text.english(), "This computer has no way"))
+    EXPECT_TRUE(mentions(finding->text.english(), "No route from this host"))
         << finding->text.english();
 }
 
@@ -525,7 +528,7 @@ TEST(EndpointDiagnosis, FindsAcceptedSecondaryKey) {
     member.attachTo(peer);
     const auto finding = diagnoseAt(peer);
     expectComplete(finding, CauseCode::KeyOrder);
-    EXPECT_TRUE(mentions(finding->text.english(), "'a' reads only key 3"))
+    EXPECT_TRUE(mentions(finding->text.english(), "'a' accepts only key 3"))
         << finding->text.english();
 }
 
@@ -641,7 +644,7 @@ std::optional<CauseCode> diagnoseRealNode(test::HostConfig plan, wire::Security 
         return back;
     };
     const auto finding = diagnoseAt(peer, kAddress, "real");
-    EXPECT_EQ(host.node->liveCount(), 1u) << "the node never learns of us";
+    EXPECT_EQ(host.node->liveCount(), 1u) << "the diagnosis must not join the cluster";
     return finding ? finding->cause : CauseCode::Unreachable;
 }
 

@@ -28,7 +28,7 @@ TEST(FindingTracker, KeepsStartTimeWhileActive) {
     tracker.update(kStart + 6s, {});
     EXPECT_EQ(tracker.resolved().size(), 1u);
     tracker.update(kStart + 7s, {makeFinding(CauseCode::Dead, Severity::Warning, "a")});
-    EXPECT_EQ(tracker.findings()[0].since, kStart) << "it has hardly been away";
+    EXPECT_EQ(tracker.findings()[0].since, kStart) << "the finding is still active";
     EXPECT_TRUE(tracker.resolved().empty());
     tracker.update(kStart + 8s, {});
     tracker.update(kStart + 60s, {makeFinding(CauseCode::Dead, Severity::Warning, "a")});
@@ -61,7 +61,8 @@ TEST(FindingTracker, IsolationSurvivesOneMissedEvaluation) {
     FindingTracker tracker;
     tracker.update(kStart, {makeFinding(CauseCode::Isolated, Severity::Critical, "a")});
     tracker.update(kStart + 1s, {});
-    EXPECT_EQ(tracker.findings().size(), 1u) << "all seems to be well for a second";
+    EXPECT_EQ(tracker.findings().size(), 1u)
+        << "one evaluation without the finding must not resolve it";
     tracker.update(kStart + 2s, {});
     EXPECT_TRUE(tracker.findings().empty());
 }
@@ -89,11 +90,11 @@ TEST(FindingTracker, LastSuspicionRemainsAsInfo) {
     };
     tracker.update(kStart, {suspicion("a"), suspicion("b")});
     tracker.update(kStart + 1s, {suspicion("b")});
-    EXPECT_EQ(tracker.findings().size(), 1u) << "while another one stands none is needed";
+    EXPECT_EQ(tracker.findings().size(), 1u) << "no info finding is needed while another is active";
     tracker.update(kStart + 2s, {});
-    ASSERT_EQ(tracker.findings().size(), 1u) << "a lull is no health";
+    ASSERT_EQ(tracker.findings().size(), 1u) << "a brief gap must not resolve the finding";
     EXPECT_EQ(tracker.findings()[0].severity, Severity::Info);
-    EXPECT_EQ(tracker.findings()[0].text.english(), "just over, unless it comes back: suspected");
+    EXPECT_EQ(tracker.findings()[0].text.english(), "Recently cleared: suspected");
     tracker.update(kStart + 20s, {suspicion("b")});
     ASSERT_EQ(tracker.findings().size(), 1u);
     EXPECT_EQ(tracker.findings()[0].severity, Severity::Warning);
@@ -103,7 +104,7 @@ TEST(FindingTracker, LastSuspicionRemainsAsInfo) {
     EXPECT_TRUE(tracker.findings().empty());
     ASSERT_EQ(tracker.resolved().size(), 2u);
     EXPECT_EQ(tracker.resolved()[0].text.english(), "suspected");
-    EXPECT_EQ(*tracker.resolved()[0].until, kStart + 20s) << "when it was last so";
+    EXPECT_EQ(*tracker.resolved()[0].until, kStart + 20s) << "expected the time it was last active";
 }
 
 TEST(FindingTracker, NewCauseSupersedesIntermittentFinding) {
@@ -168,7 +169,8 @@ TEST(FindingTracker, LimitsNodesPerFinding) {
         builder.node(std::to_string(i)).node(std::to_string(i / 2));
     }
     const Finding finding = builder.build();
-    EXPECT_EQ(finding.nodes.size(), 2 * kMaxFindingNodes) << "each of them is explained";
+    EXPECT_EQ(finding.nodes.size(), 2 * kMaxFindingNodes)
+        << "the finding must explain all of its nodes";
     FindingTracker tracker;
     tracker.update(kStart, {finding});
     EXPECT_EQ(tracker.findings()[0].nodes.size(), kMaxFindingNodes);

@@ -15,14 +15,14 @@ TEST(DiagnosisFormatting, StateTextMatchesScriptNames) {
 
 TEST(DiagnosisFormatting, FormatsReportedState) {
     EXPECT_EQ(formatReport({"a"}, poller::ReportedState::Dead, 3).english(),
-              "a holds it dead at incarnation 3");
+              "Reported as dead by a at incarnation 3");
     EXPECT_EQ(formatReport({"a", "b"}, poller::ReportedState::Alive, 4).english(),
-              "a and b hold it alive at incarnation 4");
+              "Reported as alive by a and b at incarnation 4");
 }
 
 TEST(DiagnosisFormatting, FormatsLabeledNamesAndCounts) {
     EXPECT_EQ(formatLabeledNames(phrase("left"), {"a", "b"}).english(), "left: a and b");
-    EXPECT_EQ(formatObserverCount(1).english(), "1 observer");
+    EXPECT_EQ(formatObserverCount(1).english(), "1 node");
 }
 
 }  // namespace

@@ -48,7 +48,8 @@ TEST(LinkFindings, RequiresMoreFailuresIfOneWayTestPasses) {
         direction.oneWayDelivered = true;
         scenario.feed(direction);
     }
-    EXPECT_EQ(scenario.text(CauseCode::LinkOneWay), "a-01 cannot reach a-02, a-02 reaches a-01");
+    EXPECT_EQ(scenario.text(CauseCode::LinkOneWay),
+              "Asymmetric link: a-01 cannot reach a-02, but a-02 can reach a-01");
 }
 
 TEST(LinkFindings, DetectsPartitionMissingFromMemberLists) {
@@ -63,8 +64,11 @@ TEST(LinkFindings, DetectsPartitionMissingFromMemberLists) {
             }
         });
     }
-    EXPECT_EQ(scenario.text(CauseCode::Partition),
-              "split in two: a-01, a-02, a-03 and a-04 | a-05, a-06 and a-07");
+    EXPECT_EQ(scenario.text(CauseCode::Partition), "Network partition: 2 groups (4 + 3 nodes)");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Partition),
+                                  "Group 1: a-01, a-02, a-03 and a-04"));
+    EXPECT_TRUE(
+        test::hasEvidence(scenario.find(CauseCode::Partition), "Group 2: a-05, a-06 and a-07"));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
@@ -83,8 +87,11 @@ TEST(LinkFindings, DetectsPartitionBridgedByOneMember) {
             }
         });
     }
-    EXPECT_EQ(scenario.text(CauseCode::Partition),
-              "split in two: a-01, a-02, a-03 and a-04 | a-05, a-06 and a-07");
+    EXPECT_EQ(scenario.text(CauseCode::Partition), "Network partition: 2 groups (4 + 3 nodes)");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Partition),
+                                  "Group 1: a-01, a-02, a-03 and a-04"));
+    EXPECT_TRUE(
+        test::hasEvidence(scenario.find(CauseCode::Partition), "Group 2: a-05, a-06 and a-07"));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
@@ -99,7 +106,8 @@ TEST(LinkFindings, ReportsDirectionOfOneWayLink) {
             }
         });
     }
-    EXPECT_EQ(scenario.text(CauseCode::LinkOneWay), "a-03 cannot reach a-01, a-01 reaches a-03");
+    EXPECT_EQ(scenario.text(CauseCode::LinkOneWay),
+              "Asymmetric link: a-03 cannot reach a-01, but a-01 can reach a-03");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     probeAllLinks(scenario, all);
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
@@ -134,7 +142,9 @@ TEST(LinkFindings, OneWayTestFindsFailingDirection) {
         });
     }
     EXPECT_EQ(scenario.text(CauseCode::LinkOneWay),
-              "packets of a-02 do not arrive at a-01; packets of a-01 arrive at a-02");
+              "One-way link: packets from a-02 to a-01 are dropped");
+    EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::LinkOneWay),
+                                       "the reverse direction works"));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
@@ -150,7 +160,8 @@ TEST(LinkFindings, BrokenLinkIsOneFinding) {
             }
         });
     }
-    EXPECT_EQ(scenario.text(CauseCode::LinkBroken), "a-01 and a-02 do not reach each other");
+    EXPECT_EQ(scenario.text(CauseCode::LinkBroken),
+              "Link down: a-01 and a-02 cannot reach each other");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
@@ -165,7 +176,7 @@ TEST(LinkFindings, IgnoresOutdatedReverseResult) {
         .feed(makeLinkResult("a-01", "a-02", false));
     EXPECT_EQ(scenario.count(CauseCode::LinkOneWay), 0u);
     EXPECT_EQ(scenario.text(CauseCode::LinkBroken),
-              "a-01 cannot reach a-02; the way back is not measured yet");
+              "Link down: a-01 cannot reach a-02 (reverse not measured yet)");
 }
 
 TEST(LinkFindings, IsolatedNodeIsOneFinding) {
@@ -180,7 +191,7 @@ TEST(LinkFindings, IsolatedNodeIsOneFinding) {
         });
     }
     EXPECT_EQ(scenario.text(CauseCode::Isolated),
-              "a-04 reaches none of 4 members, and none of them reaches it");
+              "Node isolated: a-04 (no connectivity to or from 4 nodes)");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
@@ -199,7 +210,7 @@ TEST(LinkFindings, UnpingableNodeWithWorkingTcpHasBlockedUdp) {
             }
         });
         EXPECT_EQ(scenario.text(CauseCode::UdpBlocked),
-                  "a-02 answers over TCP, but no ping reaches it: UDP is blocked");
+                  "UDP blocked: a-02 (responds over TCP only)");
         EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     }
 }

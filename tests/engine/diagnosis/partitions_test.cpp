@@ -38,12 +38,14 @@ TEST(Partitions, DetectsTwoGroups) {
     const auto right = memberNames("b", 2);
     addGroupViews(scenario, left, right, poller::ReportedState::Dead);
     addGroupViews(scenario, right, left, poller::ReportedState::Dead);
-    EXPECT_EQ(scenario.text(CauseCode::Partition),
-              "split in two: a-01, a-02 and a-03 | b-01 and b-02");
+    EXPECT_EQ(scenario.text(CauseCode::Partition), "Network partition: 2 groups (3 + 2 nodes)");
+    EXPECT_TRUE(
+        test::evidenceContains(scenario.find(CauseCode::Partition), "b-01 and b-02 report"));
     const Finding* finding = scenario.find(CauseCode::Partition);
     EXPECT_EQ(finding->severity, Severity::Critical);
     EXPECT_EQ(finding->nodes, concat(right, left));
-    EXPECT_EQ(finding->evidence[0].english(), "a-01, a-02 and a-03 say of the others: dead (6)");
+    EXPECT_EQ(finding->evidence[0].english(),
+              "a-01, a-02 and a-03 report the nodes outside their group as dead (6)");
     // Symptoms that the partition explains get no findings of their own.
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
@@ -107,15 +109,20 @@ TEST(Partitions, SingleNodeGroupIsReportedAsIsolated) {
     const auto rest = memberNames("a", 3);
     addGroupViews(scenario, rest, {"z"}, poller::ReportedState::Dead);
     addGroupViews(scenario, {"z"}, rest, poller::ReportedState::Dead);
-    EXPECT_EQ(scenario.text(CauseCode::Isolated),
-              "z is cut off: it and the 3 other observers do not hold each other alive, though all "
-              "of them answer us");
+    EXPECT_EQ(scenario.text(CauseCode::Isolated), "Node isolated: z (cut off from 3 other nodes)");
+    EXPECT_TRUE(test::hasEvidence(
+        scenario.find(CauseCode::Isolated),
+        "z and its peers all respond to Swimscope but do not report each other as alive"));
 }
 
 TEST(Partitions, ReportsDisjointMemberLists) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 2)).pollAll(memberNames("b", 2));
-    EXPECT_EQ(scenario.text(CauseCode::Partition), "split in two: a-01 and a-02 | b-01 and b-02");
+    EXPECT_EQ(scenario.text(CauseCode::Partition), "Network partition: 2 groups (2 + 2 nodes)");
+    EXPECT_TRUE(
+        test::evidenceContains(scenario.find(CauseCode::Partition), "a-01 and a-02 report"));
+    EXPECT_TRUE(
+        test::evidenceContains(scenario.find(CauseCode::Partition), "b-01 and b-02 report"));
 }
 
 /// Like addGroupViews() with dead peers, except that the first node of `otherGroup` is still listed
@@ -146,8 +153,11 @@ TEST(Partitions, DetectsPartitionWhileOneSideLags) {
     AnalyzerFixture scenario;
     addGroupViews(scenario, memberNames("a", 4), memberNames("b", 3), poller::ReportedState::Dead);
     addLaggingGroupViews(scenario, memberNames("b", 3), memberNames("a", 4));
-    EXPECT_EQ(scenario.text(CauseCode::Partition),
-              "split in two: a-01, a-02, a-03 and a-04 | b-01, b-02 and b-03");
+    EXPECT_EQ(scenario.text(CauseCode::Partition), "Network partition: 2 groups (4 + 3 nodes)");
+    EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::Partition),
+                                       "a-01, a-02, a-03 and a-04 report"));
+    EXPECT_TRUE(
+        test::evidenceContains(scenario.find(CauseCode::Partition), "b-01, b-02 and b-03 report"));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 

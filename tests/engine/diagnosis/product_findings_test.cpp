@@ -20,7 +20,7 @@ TEST(ProductFindings, ReportsMembersOfDifferentProduct) {
         view.alive("us").tags({{"swimscope", "0.1.0"}});
     });
     EXPECT_EQ(scenario.text(CauseCode::Merged),
-              "c-03 runs Nomad among 2 Consul members: two clusters have merged");
+              "Two clusters merged: c-03 runs Nomad among 2 Consul nodes");
     EXPECT_EQ(scenario.find(CauseCode::Merged)->nodes, std::vector<std::string>{"c-03"});
 }
 

@@ -28,11 +28,14 @@ TEST(ReplicaFindings, ReportsSilenceMissingOnOneReplica) {
         return builder.build();
     };
     pollWithUserState(scenario, all, 2, state);
-    EXPECT_TRUE(scenario.findings().empty()) << "it may be on its way: " << scenario.dump();
+    EXPECT_TRUE(scenario.findings().empty())
+        << "the silence may still be replicating: " << scenario.dump();
     pollWithUserState(scenario, all, 2, state);
     EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
-              "silence 84c3e97f (job=web: maintenance) is missing at am-02, active until "
-              "2025-11-24 00:00:00 UTC at am-01 and am-03");
+              "Replica state diverged: silence 84c3e97f (job=web: maintenance)");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged), "am-02: missing"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
+                                  "am-01 and am-03: active until 2025-11-24 00:00:00 UTC"));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
@@ -44,11 +47,10 @@ TEST(ReplicaFindings, ReportsSilenceExpiredOnOneReplica) {
             .silence("84c3e97f-f93d", "m", observer == "am-02" ? kWall - 1h : kWall + 1h)
             .build();
     });
-    const std::string text = scenario.text(CauseCode::StateDiverged);
-    EXPECT_NE(text.find("active until 2025-11-23 01:00:00 UTC at am-01"), std::string::npos)
-        << scenario.dump();
-    EXPECT_NE(text.find("expired since 2025-11-22 23:00:00 UTC at am-02"), std::string::npos)
-        << scenario.dump();
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
+                                  "am-01: active until 2025-11-23 01:00:00 UTC"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
+                                  "am-02: expired at 2025-11-22 23:00:00 UTC"));
 }
 
 TEST(ReplicaFindings, IgnoresSilenceThatIsStillReplicating) {
@@ -89,10 +91,11 @@ TEST(ReplicaFindings, ReportsNotificationMissingOnOneReplica) {
         }
         return builder.build();
     });
-    EXPECT_EQ(
-        scenario.text(CauseCode::StateDiverged),
-        "notification of {}:{job=\"web\"} to team/webhook is missing at am-03, there at am-01 "
-        "and am-02");
+    EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
+              "Replica state diverged: notification for {}:{job=\"web\"} to team/webhook");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged), "am-03: missing"));
+    EXPECT_TRUE(
+        test::hasEvidence(scenario.find(CauseCode::StateDiverged), "am-01 and am-02: present"));
 }
 
 TEST(ReplicaFindings, LaggingReplicaIsOneFinding) {
@@ -105,7 +108,7 @@ TEST(ReplicaFindings, LaggingReplicaIsOneFinding) {
         return builder.build();
     });
     EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
-              "9 silences are missing at am-02, and other replicas have them");
+              "Replica state diverged: 9 silences missing on am-02");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
@@ -124,10 +127,13 @@ TEST(ReplicaFindings, ReportsDisjointGrafanaOrganizations) {
                                    : makeOrganizationState("1", "one");
     });
     EXPECT_EQ(scenario.text(CauseCode::Merged),
-              "on one side gf-01 and gf-02, on the other gf-03: they gossip with each other and "
-              "share nothing, for their silences and notifications are of different organisations");
+              "Alertmanager replicas share no state (different organizations)");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Merged),
+                                  "gf-01 and gf-02: Grafana organization 1"));
+    EXPECT_TRUE(
+        test::hasEvidence(scenario.find(CauseCode::Merged), "gf-03: Grafana organization 7"));
     EXPECT_EQ(scenario.count(CauseCode::StateDiverged), 0u)
-        << "no silence is missing where nobody should have it: " << scenario.dump();
+        << "silences are not replicated across organizations: " << scenario.dump();
 }
 
 TEST(ReplicaFindings, ReportsMissingSilenceWithinOrganization) {
@@ -138,8 +144,10 @@ TEST(ReplicaFindings, ReportsMissingSilenceWithinOrganization) {
                                    : apps::encodeFullState({{"silences:1", {}}});
     });
     EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
-              "silence one of organisation 1 (job=web: m) is missing at gf-02, active until "
-              "2025-11-24 00:00:00 UTC at gf-01");
+              "Replica state diverged: silence one in organization 1 (job=web: m)");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged), "gf-02: missing"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
+                                  "gf-01: active until 2025-11-24 00:00:00 UTC"));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 

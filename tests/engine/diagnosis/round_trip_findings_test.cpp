@@ -25,8 +25,7 @@ TEST(RoundTripFindings, ReportsSlowLink) {
         });
     }
     EXPECT_EQ(scenario.text(CauseCode::SlowLink),
-              "between a-01 and a-02 a round trip takes 85 ms, where 1 ms is usual for the slower "
-              "of the two");
+              "Slow link between a-01 and a-02: RTT 85 ms, expected 1 ms");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
@@ -84,7 +83,7 @@ TEST(RoundTripFindings, SlowMemberIsOneFinding) {
         });
     }
     EXPECT_EQ(scenario.text(CauseCode::SlowLink),
-              "every round trip of a-03 takes about 300 ms, the others' about 1 ms");
+              "High latency: a-03 (RTT 300 ms, cluster median 1 ms)");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
@@ -101,7 +100,7 @@ TEST(RoundTripFindings, LocalPingsDetectSlowMember) {
         }
     }
     EXPECT_EQ(scenario.text(CauseCode::SlowLink),
-              "a-05 answers our pings in 400 ms, the others in about 2 ms");
+              "High latency from this host: a-05 (RTT 400 ms, median 2 ms)");
 }
 
 TEST(RoundTripFindings, ComparesSerfEstimateWithMeasurement) {
@@ -123,8 +122,7 @@ TEST(RoundTripFindings, ComparesSerfEstimateWithMeasurement) {
     }
     EXPECT_EQ(scenario.count(CauseCode::SlowLink), 5u) << scenario.dump();
     EXPECT_EQ(scenario.text(CauseCode::SlowLink),
-              "between a-01 and a-02 a round trip takes 1 ms, where Serf's coordinates promise 500 "
-              "ms");
+              "Inaccurate Serf coordinates: a-01 to a-02 (RTT 1 ms, estimated 500 ms)");
     EXPECT_EQ(scenario.find(CauseCode::SlowLink)->severity, Severity::Info);
 }
 

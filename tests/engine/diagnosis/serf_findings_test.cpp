@@ -35,7 +35,7 @@ TEST(SerfFindings, ReportsLaggingClock) {
         return makeSerfState(observer == "s-02" ? 40 : 100);
     });
     EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
-              "s-02's event clock is 60 behind what s-01 had before: it misses user events");
+              "Missed user events: s-02 (event clock 60 behind s-01)");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
@@ -91,7 +91,7 @@ TEST(SerfFindings, RemovesDeadNodeOnceSerfReapsIt) {
         return scenario.count(CauseCode::Dead);
     };
     EXPECT_EQ(rounds(20, {"db-3"}), 1u) << scenario.dump();
-    EXPECT_EQ(rounds(2, {}), 1u) << "it may be heard of again: " << scenario.dump();
+    EXPECT_EQ(rounds(2, {}), 1u) << "the node may be listed again: " << scenario.dump();
     EXPECT_EQ(rounds(20, {}), 0u) << scenario.dump();
     EXPECT_EQ(scenario.status().find("db-3"), nullptr);
     EXPECT_TRUE(scenario.status().headline.healthy) << scenario.status().headline.text.english();
@@ -116,7 +116,7 @@ TEST(SerfFindings, AcknowledgedNodeStaysDeadUntilItReturns) {
     EXPECT_EQ(scenario.status().counts.left, 0u);
     EXPECT_FALSE(scenario.status().headline.healthy);
     EXPECT_TRUE(
-        scenario.status().headline.text.english().starts_with("Acknowledged: db-3 is dead"));
+        scenario.status().headline.text.english().starts_with("Acknowledged: Node down: db-3"));
     EXPECT_EQ(scenario.analyzer().save().size(), saved - 1);
     ASSERT_TRUE(scenario.analyzer().acknowledge("db-3", false));
     EXPECT_EQ(scenario.status().headline.severity, Severity::Critical);
@@ -142,10 +142,13 @@ TEST(SerfFindings, ReportsForceLeftMemberStillListedAsFailed) {
         return observer == "s-03" ? makeSerfState(5, {}, {"db-3"}) : makeSerfState(5, {"db-3"});
     };
     pollWithUserState(scenario, all, 1, state);
-    EXPECT_TRUE(scenario.findings().empty()) << "the intent may be on its way: " << scenario.dump();
+    EXPECT_TRUE(scenario.findings().empty())
+        << "the leave intent may still be spreading: " << scenario.dump();
     pollWithUserState(scenario, all, 2, state);
     EXPECT_EQ(scenario.text(CauseCode::StaleMember),
-              "db-3 has left for 3 agents; s-03 still lists it as failed");
+              "Stale entry: db-3 has left, but s-03 still lists it as failed");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StaleMember),
+                                  "Listed as left by: s-01, s-02 and s-04"));
     EXPECT_EQ(scenario.find(CauseCode::StaleMember)->nodes,
               (std::vector<std::string>{"db-3", "s-03"}));
     EXPECT_EQ(scenario.find(CauseCode::StaleMember)->advice.english(),
@@ -159,7 +162,7 @@ TEST(SerfFindings, ReportsForceLeftMemberUntilReaped) {
         view.dead("db-3", 2).state(makeSerfState(5, {"db-3"}));
     });
     EXPECT_EQ(scenario.text(CauseCode::StaleMember),
-              "db-3 was made to leave; s-01, s-02 and s-03 still have it in the table as dead");
+              "Stale entry: db-3 was forced to leave, but s-01, s-02 and s-03 list it as dead");
     EXPECT_EQ(scenario.find(CauseCode::StaleMember)->severity, Severity::Info);
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     scenario.wait(5s).pollAll(
@@ -184,7 +187,9 @@ TEST(SerfFindings, StaleSelfEntryIsNotADeadNode) {
     ASSERT_TRUE(found) << scenario.dump();
     EXPECT_EQ(found->severity, Severity::Info);
     EXPECT_EQ(found->since, base::Instant{} + 100s - 10min);
-    EXPECT_EQ(found->advice.english().find("Join once as laptop, and it says its goodbye"), 0u);
+    EXPECT_EQ(
+        found->advice.english().find("Join once as laptop so that the node can leave gracefully"),
+        0u);
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     EXPECT_TRUE(scenario.status().headline.healthy);
     AnalyzerFixture elsewhere;

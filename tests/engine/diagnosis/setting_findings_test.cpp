@@ -47,8 +47,9 @@ TEST(SettingFindings, ReportsMemberWithDifferentProfile) {
         }
     }
     EXPECT_EQ(scenario.text(CauseCode::SettingDiffers),
-              "a-03 waits 3 s for an answer to its probes, which is WAN timing; 7 other members "
-              "have LAN timing");
+              "Timing mismatch: a-03 uses WAN timing, 7 other nodes use LAN");
+    EXPECT_TRUE(
+        test::hasEvidence(scenario.find(CauseCode::SettingDiffers), "Probe timeout of a-03: 3 s"));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
@@ -72,7 +73,7 @@ TEST(SettingFindings, ReportsLowProbeRate) {
         }
     }
     EXPECT_EQ(scenario.text(CauseCode::SettingDiffers),
-              "a-02 probes every 5 s, the others about every 1 s");
+              "Low probe rate: a-02 probes every 5 s (cluster median 1 s)");
 }
 
 /// While a node is unreachable, members send indirect pings at uneven rates.
@@ -129,7 +130,9 @@ TEST(SettingFindings, ReportsPartialEncryption) {
         }
     });
     EXPECT_EQ(scenario.text(CauseCode::PartlyEncrypted),
-              "a-02 answers in the clear, 2 other members answer encrypted");
+              "Encryption partly enabled: a-02 responds in plaintext");
+    EXPECT_TRUE(
+        test::hasEvidence(scenario.find(CauseCode::PartlyEncrypted), "Encrypted: a-01 and a-03"));
 }
 
 TEST(SettingFindings, ReportsNodeUsingOldKey) {
@@ -138,7 +141,7 @@ TEST(SettingFindings, ReportsNodeUsingOldKey) {
         view.encrypted(view.build()->observer == "a-03" ? 1 : 0);
     });
     EXPECT_EQ(scenario.text(CauseCode::KeyMismatch),
-              "a-03 still encrypts with the old key, 2 other members with the new one");
+              "Key rotation incomplete: old key on a-03, new key on 2 other nodes");
     EXPECT_EQ(scenario.find(CauseCode::KeyMismatch)->severity, Severity::Info);
 }
 
@@ -151,8 +154,7 @@ TEST(SettingFindings, ReportsWrongLocalKeyOrder) {
         });
         return scenario.text(CauseCode::KeyOrder);
     };
-    EXPECT_EQ(poll(0),
-              "a-03 encrypts with the first of our keys, and 2 other members with number 2");
+    EXPECT_EQ(poll(0), "Key order mismatch: key 1 is used by a-03, key 2 by 2 other nodes");
     EXPECT_EQ(poll(1), "");
 }
 
@@ -162,8 +164,13 @@ TEST(SettingFindings, ReportsMinorityVersions) {
         view.alive("a-04").versions({1, 5, 2, 2, 5, 5});
     });
     EXPECT_EQ(scenario.text(CauseCode::VersionDiffers),
-              "a-04 speaks protocol 2 (takes 1 to 5), delegate 5 (takes 2 to 5); 3 other members "
-              "speak protocol 2 (takes 1 to 5), delegate 4 (takes 2 to 5)");
+              "Protocol version mismatch: a-04 differs from 3 other nodes");
+    EXPECT_TRUE(test::hasEvidence(
+        scenario.find(CauseCode::VersionDiffers),
+        "Protocol 2 (supports 1 to 5), delegate protocol 5 (supports 2 to 5): a-04"));
+    EXPECT_TRUE(test::hasEvidence(
+        scenario.find(CauseCode::VersionDiffers),
+        "Protocol 2 (supports 1 to 5), delegate protocol 4 (supports 2 to 5): 3 other nodes"));
     EXPECT_EQ(scenario.find(CauseCode::VersionDiffers)->severity, Severity::Info);
 }
 

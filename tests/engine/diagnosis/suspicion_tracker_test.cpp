@@ -43,7 +43,7 @@ TEST(SuspicionTracker, GossipNamesSuspecterBeforeMemberLists) {
     scenario.feed(suspectGossip("a-02", "a-04", "a-02"));
     scenario.feed(suspectGossip("a-03", "a-04", "a-01"));
     EXPECT_EQ(scenario.text(CauseCode::Suspected),
-              "a-04 is suspected by a-02 and a-03, as gossip has it");
+              "a-04 is suspected by a-02 and a-03 (reported in gossip)");
     EXPECT_EQ(statusOf(scenario, "a-04").suspectedBy(), (std::vector<std::string>{"a-02", "a-03"}));
 }
 
@@ -64,9 +64,9 @@ TEST(SuspicionTracker, RestartedSuspecterWithdrawsSuspicion) {
 std::string formatSuspicions(const SuspectedNode& suspected) {
     std::string text = suspected.node + ":";
     for (const SuspicionRecord& item : suspected.suspicions) {
-        const char* source = item.source == SuspicionSource::Direct    ? " first"
-                             : item.source == SuspicionSource::Relayed ? " retold"
-                                                                       : " second";
+        const char* source = item.source == SuspicionSource::Direct    ? " direct"
+                             : item.source == SuspicionSource::Relayed ? " relayed"
+                                                                       : " push/pull";
         text += " " + item.suspecter + source + (item.dead ? " dead" : "");
     }
     return text;
@@ -80,13 +80,13 @@ TEST(SuspicionTracker, ReportsChangedSuspicionsDirectFirst) {
     scenario.feed(suspectGossip("a-02", "a-04", "a-02"));
     auto suspected = scenario.analyzer().takeSuspectedNodes();
     ASSERT_EQ(suspected.size(), 1u);
-    EXPECT_EQ(formatSuspicions(suspected[0]), "a-04: a-02 first a-03 retold");
+    EXPECT_EQ(formatSuspicions(suspected[0]), "a-04: a-02 direct a-03 relayed");
     scenario.feed(suspectGossip("a-02", "a-04", "a-01"));
     EXPECT_TRUE(scenario.analyzer().takeSuspectedNodes().empty());
     scenario.feed(deadGossip("a-03", "a-04", "a-03"));
     suspected = scenario.analyzer().takeSuspectedNodes();
     ASSERT_EQ(suspected.size(), 1u);
-    EXPECT_EQ(formatSuspicions(suspected[0]), "a-04: a-03 first dead a-02 first");
+    EXPECT_EQ(formatSuspicions(suspected[0]), "a-04: a-03 direct dead a-02 direct");
     scenario.feed(aliveGossip("a-04", "a-01", 2));
     suspected = scenario.analyzer().takeSuspectedNodes();
     ASSERT_EQ(suspected.size(), 1u);
@@ -128,7 +128,7 @@ TEST(SuspicionTracker, RefutationEndsSuspicion) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
     EXPECT_TRUE(statusOf(scenario, "a-04").suspectedBy().empty());
     scenario.feed(suspectGossip("a-03", "a-04", "a-03"));
-    EXPECT_TRUE(scenario.findings().empty()) << "it is older than the refutation";
+    EXPECT_TRUE(scenario.findings().empty()) << "the suspicion is older than the refutation";
 }
 
 TEST(SuspicionTracker, NewerMemberListsOverrideGossip) {
@@ -159,7 +159,7 @@ TEST(SuspicionTracker, BlamesNodeThatSuspectsManyLiveNodes) {
     scenario.feed(suspectGossip("a-07", "a-06", "a-05"));
     scenario.feed(aliveGossip("a-06", "a-05", 2));
     EXPECT_EQ(scenario.text(CauseCode::FalseSuspicions),
-              "a-01 doubts members that live: 3 members so far");
+              "False suspicions: a-01 has suspected 3 live nodes");
     EXPECT_EQ(scenario.find(CauseCode::FalseSuspicions)->nodes[0], "a-01");
 }
 

@@ -16,10 +16,13 @@ TEST(VersionFindings, BlamesNodeOutsideRange) {
     scenario.pollAll(memberNames("a", 4), [](ViewBuilder& view) {
         view.alive("a-04").versions({1, 5, 2, 0, 255, 0});
     });
-    EXPECT_EQ(
-        scenario.text(CauseCode::VersionDiffers),
-        "table exchanges are refused: only delegate protocol 2 to 5 fits all, and a-04 speaks "
-        "0 and takes 0 to 255");
+    EXPECT_EQ(scenario.text(CauseCode::VersionDiffers),
+              "Push/pull rejected: incompatible protocol version on a-04");
+    EXPECT_TRUE(
+        test::hasEvidence(scenario.find(CauseCode::VersionDiffers),
+                          "Only delegate protocol versions 2 to 5 are supported by all nodes"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::VersionDiffers),
+                                  "a-04 uses version 0 and supports 0 to 255"));
     EXPECT_EQ(scenario.find(CauseCode::VersionDiffers)->nodes, std::vector<std::string>{"a-04"});
     EXPECT_EQ(scenario.find(CauseCode::VersionDiffers)->severity, Severity::Critical);
 }
@@ -30,8 +33,11 @@ TEST(VersionFindings, BlamesNodeThatNarrowsRange) {
         view.alive("a-01").versions({1, 1, 1, 2, 5, 4});
     });
     EXPECT_EQ(scenario.text(CauseCode::VersionDiffers),
-              "table exchanges are refused: only protocol 1 to 1 fits all, and a-01 speaks 1 and "
-              "takes 1 to 1");
+              "Push/pull rejected: incompatible protocol version on a-01");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::VersionDiffers),
+                                  "Only protocol versions 1 to 1 are supported by all nodes"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::VersionDiffers),
+                                  "a-01 uses version 1 and supports 1 to 1"));
 }
 
 TEST(VersionFindings, BlamesOutlierIfRangesAreDisjoint) {
@@ -40,8 +46,11 @@ TEST(VersionFindings, BlamesOutlierIfRangesAreDisjoint) {
         view.alive("a-03").versions({6, 7, 6, 2, 5, 4});
     });
     EXPECT_EQ(scenario.text(CauseCode::VersionDiffers),
-              "table exchanges are refused: no protocol version fits all, and a-03 speaks 6 and "
-              "takes 6 to 7");
+              "Push/pull rejected: incompatible protocol version on a-03");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::VersionDiffers),
+                                  "No protocol version is supported by all nodes"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::VersionDiffers),
+                                  "a-03 uses version 6 and supports 6 to 7"));
     EXPECT_EQ(scenario.find(CauseCode::VersionDiffers)->nodes, std::vector<std::string>{"a-03"});
 }
 
@@ -49,8 +58,11 @@ TEST(VersionFindings, ReportsDeadNodeWithoutVersions) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 3), [](ViewBuilder& view) { view.dead("x").versions({}); });
     EXPECT_EQ(scenario.text(CauseCode::VersionDiffers),
-              "table exchanges are refused: only protocol 1 to 5 fits all, and x announces no "
-              "versions, which counts as speaking 0");
+              "Push/pull rejected: incompatible protocol version on x");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::VersionDiffers),
+                                  "Only protocol versions 1 to 5 are supported by all nodes"));
+    EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::VersionDiffers),
+                                       "x advertises no versions, which counts as version 0"));
 }
 
 TEST(VersionFindings, AcceptsOverlappingRanges) {

@@ -36,7 +36,7 @@ TEST(EventBatch, ExpandsBulkJoinChange) {
     ASSERT_EQ(records.size(), 2u);
     const auto& second = std::get<diagnosis::Change>(records[1].event);
     EXPECT_EQ(second.node, "b");
-    EXPECT_TRUE(second.text.english().starts_with("b came"));
+    EXPECT_TRUE(second.text.english().starts_with("b joined"));
 }
 
 }  // namespace

@@ -129,7 +129,7 @@ TEST(EventQueue, TruncatesPayloadsOverByteLimit) {
     }
     EventBatch batch;
     ASSERT_TRUE(queue.take(batch));
-    ASSERT_EQ(batch.records.size(), 100u) << "that there was a message is never lost";
+    ASSERT_EQ(batch.records.size(), 100u) << "message events are never dropped";
     std::size_t totalBytes = 0;
     for (const EventRecord& record : batch.records) {
         totalBytes += messageIn(record).bytes.size();

@@ -42,7 +42,7 @@ TEST(ErrorText, ClassifiesFailures) {
     for (const auto& [number, failure] : cases) {
         EXPECT_EQ(toNetworkError(system(number)).kind, failure) << system(number).message();
         const std::error_code fromSocket(number, asio::error::get_system_category());
-        EXPECT_EQ(toNetworkError(fromSocket).kind, failure) << "as sockets report it";
+        EXPECT_EQ(toNetworkError(fromSocket).kind, failure) << "in the socket error category";
         EXPECT_EQ(toNetworkError(system(number)).reason,
                   base::LocalizedText(describeError(system(number))));
     }

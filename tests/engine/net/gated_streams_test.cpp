@@ -62,7 +62,7 @@ TEST_F(GatedStreamsTest, DialTimesOutOnBlockedLink) {
     advance(milliseconds(899));
     EXPECT_TRUE(inner.inputs.empty());
     advance(milliseconds(1));
-    EXPECT_EQ(inner.inputs, Log{"failed the connection was not answered in time"});
+    EXPECT_EQ(inner.inputs, Log{"failed Connection timed out"});
     EXPECT_TRUE(sockets.empty());
     EXPECT_FALSE(machine.deadline());
 }
@@ -130,7 +130,7 @@ TEST_F(GatedStreamsTest, ResetsStreamOnOverflow) {
     }
     EXPECT_EQ(sockets, Log{"close"});
     machine.setPaused(now, false);
-    EXPECT_EQ(inner.inputs.back(), "failed the program does not read");
+    EXPECT_EQ(inner.inputs.back(), "failed receive buffer full (the process is not reading)");
 }
 
 }  // namespace

@@ -86,7 +86,7 @@ struct ResolverTest : testing::Test {
                              errorText = std::move(reason);
                              answered = true;
                          });
-        EXPECT_FALSE(answered) << "the answer never comes from inside resolve()";
+        EXPECT_FALSE(answered) << "resolve() must not invoke the callback synchronously";
         ASSERT_TRUE(runUntil(loop, [this] { return answered; }));
     }
 

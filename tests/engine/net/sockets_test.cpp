@@ -39,7 +39,8 @@ TEST_F(SocketsTest, FailsIfAnyAddressFails) {
     const base::Endpoint addresses[] = {{base::IpAddress::v4(127, 0, 0, 9), 0}, (*first)->local()};
     const auto second = Sockets::bind(loop, addresses);
     ASSERT_FALSE(second);
-    EXPECT_EQ(second.error(), (*first)->local().toString() + " is in use by another program");
+    EXPECT_EQ(second.error(),
+              "Cannot listen on " + (*first)->local().toString() + ": address already in use");
     EXPECT_FALSE(Sockets::bind(loop, std::span<const base::Endpoint>{}));
 }
 

@@ -82,7 +82,7 @@ TEST_F(TcpChannelTest, RecognizesOwnOutboundAddress) {
     connect();
     ASSERT_TRUE(serverInbox.from.port != 0);
     EXPECT_TRUE(client.hasOutboundFrom(serverInbox.from));
-    EXPECT_FALSE(server.hasOutboundFrom(serverInbox.from)) << "that one was dialled";
+    EXPECT_FALSE(server.hasOutboundFrom(serverInbox.from)) << "the server accepted this connection";
     EXPECT_FALSE(client.hasOutboundFrom(at));
 }
 
@@ -114,7 +114,7 @@ TEST_F(TcpChannelTest, FlushesBeforeClose) {
     EXPECT_FALSE(atServer().failure);
     server.close(serverInbox.last);
     EXPECT_TRUE(runUntil(loop, [&] { return client.isIdle() && server.isIdle(); }));
-    EXPECT_FALSE(atClient().ended) << "no input comes for a closed id";
+    EXPECT_FALSE(atClient().ended) << "a closed stream receives no input";
 }
 
 TEST_F(TcpChannelTest, PeerCanWriteAfterHalfClose) {
@@ -159,8 +159,7 @@ TEST_F(TcpChannelTest, DialTimesOut) {
         client.open({id}, to, std::chrono::milliseconds(100));
     }
     ASSERT_TRUE(runUntil(loop, [&] { return clientInbox.streams[ExchangeId{9}].failure; }));
-    EXPECT_EQ(*clientInbox.streams[ExchangeId{9}].failure,
-              "the connection was not answered in time");
+    EXPECT_EQ(*clientInbox.streams[ExchangeId{9}].failure, "Connection timed out");
 }
 
 TEST_F(TcpChannelTest, FailsStreamWithSlowReader) {
@@ -168,7 +167,7 @@ TEST_F(TcpChannelTest, FailsStreamWithSlowReader) {
     client.send(kFirst, base::Bytes(kMaxQueuedPerStream, 0));
     client.send(kFirst, base::Bytes(kMaxQueuedPerStream, 0));
     ASSERT_TRUE(runUntil(loop, [&] { return atClient().failure; }));
-    EXPECT_EQ(*atClient().failure, "the peer reads too slowly");
+    EXPECT_EQ(*atClient().failure, "send queue full (the peer is reading too slowly)");
 }
 
 TEST_F(TcpChannelTest, ReportsPeerResetAsFailure) {
@@ -202,14 +201,15 @@ TEST_F(TcpChannelTest, EvictsIdleConnectionsAtLimit) {
     dial(kMaxAccepted - 1);
     EXPECT_FALSE(closed(1));
     dial(kMaxAccepted - 1);
-    EXPECT_FALSE(closed(0)) << "it has said something";
+    EXPECT_FALSE(closed(0)) << "a connection that sent data is not idle";
     EXPECT_TRUE(closed(1));
     EXPECT_TRUE(closed(kMaxAccepted - 1));
     EXPECT_FALSE(closed(kMaxAccepted));
     asio::error_code error;
     char byte = 0;
     peers[1].receive(asio::buffer(&byte, 1), 0, error);
-    EXPECT_EQ(error, asio::error::connection_reset) << "an ordinary end would pass for a receipt";
+    EXPECT_EQ(error, asio::error::connection_reset)
+        << "a clean close would be mistaken for an acknowledgment";
 }
 
 TEST_F(TcpChannelTest, DestructionCancelsPendingWork) {

@@ -90,7 +90,7 @@ TEST_F(TcpStreamTest, ReportsFailureAsynchronously) {
     stream->append(base::Bytes(kMaxQueuedPerStream + 1, 0));
     EXPECT_FALSE(failure);
     ASSERT_TRUE(runUntil(loop, [&] { return failure.has_value(); }));
-    EXPECT_EQ(*failure, "the peer reads too slowly");
+    EXPECT_EQ(*failure, "send queue full (the peer is reading too slowly)");
     EXPECT_EQ(closeCount, 1);
 }
 

@@ -114,7 +114,7 @@ private:
             } else if (const auto* unanswered = std::get_if<FetchFailed>(&event)) {
                 m_reason = unanswered->reason;
             } else if (const auto* result = std::get_if<PollerResult>(&event)) {
-                EXPECT_FALSE(m_result) << "two last words";
+                EXPECT_FALSE(m_result) << "more than one result";
                 m_result = *result;
             }
         }
@@ -228,7 +228,8 @@ TEST(Hostile, LimitsDecompressionBomb) {
     expectReadableError(peer);
     EXPECT_LT(stream.size(), kMiB);
     EXPECT_LT(peer.peakMemory(), 100 * kMiB);
-    EXPECT_NE(peer.reason().find("inflates beyond the limit"), std::string::npos) << peer.reason();
+    EXPECT_NE(peer.reason().find("decompressed message exceeds the size limit"), std::string::npos)
+        << peer.reason();
 }
 
 TEST(Hostile, SlowResponseTimesOutAsPartial) {
@@ -248,7 +249,8 @@ TEST(Hostile, SlowResponseTimesOutAsPartial) {
     expectReadableError(peer);
     ASSERT_TRUE(peer.view());
     EXPECT_EQ(peer.view()->rows.size(), 1u);
-    EXPECT_NE(peer.reason().find("not whole within 10 s"), std::string::npos) << peer.reason();
+    EXPECT_NE(peer.reason().find("response incomplete after 10 s"), std::string::npos)
+        << peer.reason();
     EXPECT_LE(peer.elapsed(), 21s);
 }
 

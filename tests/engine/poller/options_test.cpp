@@ -10,7 +10,7 @@ TEST(PollerOptions, SelfAddressMatchesMemberIpFamily) {
     const base::Endpoint six{*base::IpAddress::parse("fd00::1"), 9000};
     PollerOptions options;
     options.self = four;
-    EXPECT_EQ(options.selfFor(six), four) << "there is no other";
+    EXPECT_EQ(options.selfFor(six), four) << "falls back to the only address";
     options.otherSelf = six;
     EXPECT_EQ(options.selfFor(six), six);
     EXPECT_EQ(options.selfFor(four), four);

@@ -59,7 +59,7 @@ public:
         }
     }
     void fault(wire::PacketFault, const base::LocalizedText& reason, base::BytesView) override {
-        ADD_FAILURE() << "a datagram that nobody can read: " << reason;
+        ADD_FAILURE() << "undecodable packet: " << reason;
     }
 
     std::uint64_t datagrams = 0;
@@ -82,7 +82,7 @@ private:
             isProtocolCheck(bytes)) {
             return;
         }
-        ADD_FAILURE() << "a stream that is no question: " << base::toHex(bytes);
+        ADD_FAILURE() << "TCP message is not a request: " << base::toHex(bytes);
     }
 
     /// Returns true if the stream contains exactly one empty push/pull or ping.
@@ -158,7 +158,7 @@ std::map<std::string, MemberListSnapshot> memberLists(const sim::Cluster& cluste
                                member.incarnation, static_cast<int>(member.state),
                                base::toHex(member.identity->meta()));
             EXPECT_NE(member.identity->address().ip, test::kPollerAddress.ip)
-                << host.name() << " lists the watcher";
+                << host.name() << " lists the poller";
         }
         std::sort(table.begin(), table.end());
     }
@@ -176,7 +176,7 @@ sim::ClusterOptions thirtyNodeCluster(std::vector<base::Bytes> keys = {}, std::s
 void planFaults(sim::Cluster& cluster, bool hangs = true) {
     const auto at = [&cluster](base::Duration when, sim::Fault fault) {
         cluster.at(base::Instant{} + when, [&cluster, fault] {
-            EXPECT_TRUE(cluster.apply(fault)) << "a fault was refused";
+            EXPECT_TRUE(cluster.apply(fault)) << "cannot apply the fault";
         });
     };
     for (int round = 0; round < 5; ++round) {

@@ -92,8 +92,8 @@ TEST(Sender, EncodesEndpointCheckBytes) {
     const base::Bytes& hello = std::get<io::SendOnStream>(actions[2]).bytes;
     ASSERT_GT(hello.size(), 9u);
     EXPECT_EQ(hello[0], 0x16);
-    EXPECT_EQ(hello.size(), 5u + hello[4]) << "the record says how long it is";
-    EXPECT_EQ(hello.size(), 9u + hello[8]) << "the message says how long it is";
+    EXPECT_EQ(hello.size(), 5u + hello[4]) << "TLS record length";
+    EXPECT_EQ(hello.size(), 9u + hello[8]) << "TLS handshake message length";
 }
 
 }  // namespace

@@ -39,8 +39,8 @@ TEST(Console, ParsesEveryCommand) {
     EXPECT_EQ(text(event.payload), "1.2 now");
     EXPECT_FALSE(event.coalesce);
     EXPECT_TRUE(parseAs<UserEventCommand>("event --coalesce deploy").coalesce);
-    EXPECT_FALSE(parseAs<ConnectivityCommand>("links").confirmed);
-    EXPECT_TRUE(parseAs<ConnectivityCommand>("links --yes").confirmed);
+    EXPECT_FALSE(parseAs<ConnectivityCommand>("connectivity").confirmed);
+    EXPECT_TRUE(parseAs<ConnectivityCommand>("connectivity --yes").confirmed);
     EXPECT_TRUE(std::holds_alternative<HelpRequest>(*parseConsoleLine("help")));
     EXPECT_TRUE(std::holds_alternative<QuitRequest>(*parseConsoleLine("quit")));
 }
@@ -138,16 +138,34 @@ TEST(Console, RejectsInvalidLineWithUsage) {
         ASSERT_FALSE(result) << bad;
         EXPECT_FALSE(result.error().empty());
     }
-    EXPECT_EQ(parseConsoleLine("ping").error(), "ping wants one node: ping NODE [IP[:PORT]]");
+    EXPECT_EQ(parseConsoleLine("ping").error(), "Usage: ping NODE [IP[:PORT]]");
+}
+
+TEST(Console, RejectsRemovedCommands) {
+    for (const std::string name : {"contact", "peek", "sweep", "tap", "links", "find"}) {
+        const auto parsed = parseConsoleLine(name);
+        ASSERT_FALSE(parsed) << name;
+        EXPECT_EQ(parsed.error().text(),
+                  "Unknown command \"" + name + "\". Run help to list the commands.");
+    }
+}
+
+TEST(Console, ParsesModeCommand) {
+    EXPECT_FALSE(parseAs<SetModeCommand>("mode").mode);
+    EXPECT_EQ(parseAs<SetModeCommand>("mode observe").mode, events::AccessMode::Observe);
+    EXPECT_EQ(parseAs<SetModeCommand>("mode observe-tcp").mode, events::AccessMode::ObserveTcp);
+    EXPECT_EQ(parseAs<SetModeCommand>("mode join").mode, events::AccessMode::Join);
+    EXPECT_FALSE(parseConsoleLine("mode peek"));
+    EXPECT_FALSE(parseConsoleLine("mode tap"));
 }
 
 TEST(Console, HelpListsEveryCommand) {
-    const std::string help = helpText();
-    for (const char* name :
-         {"members", "join",   "leave", "send", "broadcast", "event",       "ping",  "meta",
-          "tag",     "health", "keys",  "kill", "restart",   "peek",        "sweep", "tap",
-          "links",   "doctor", "stop",  "help", "quit",      "acknowledge", "find"}) {
-        EXPECT_NE(help.find(name), std::string::npos) << name;
+    const std::string help = "\n" + helpText();
+    for (const char* name : {"members", "join",  "leave", "send",        "broadcast",    "event",
+                             "ping",    "meta",  "tag",   "health",      "keys",         "kill",
+                             "restart", "fetch", "poll",  "gossip",      "connectivity", "doctor",
+                             "stop",    "help",  "quit",  "acknowledge", "locate",       "mode"}) {
+        EXPECT_NE(help.find(std::string("\n") + name), std::string::npos) << name;
     }
 }
 

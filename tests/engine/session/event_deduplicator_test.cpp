@@ -18,9 +18,11 @@ TEST(UserEventDeduplicator, ReportsReplayedEventOnce) {
     UserEventDeduplicator dedup;
     EXPECT_TRUE(dedup.add(event("deploy", 3, /*past=*/true)));
     EXPECT_TRUE(dedup.add(event("deploy", 4, /*past=*/false)));
-    EXPECT_FALSE(dedup.add(event("deploy", 3, /*past=*/true))) << "we have joined again";
-    EXPECT_FALSE(dedup.add(event("deploy", 4, /*past=*/true))) << "we heard it ourselves";
-    EXPECT_TRUE(dedup.add(event("deploy", 5, /*past=*/true))) << "sent while we were away";
+    EXPECT_FALSE(dedup.add(event("deploy", 3, /*past=*/true))) << "replayed after a rejoin";
+    EXPECT_FALSE(dedup.add(event("deploy", 4, /*past=*/true)))
+        << "already received as a live event";
+    EXPECT_TRUE(dedup.add(event("deploy", 5, /*past=*/true)))
+        << "sent while the local node was not a member";
 }
 
 TEST(UserEventDeduplicator, IgnoresReplayOfOwnEvent) {
@@ -28,8 +30,9 @@ TEST(UserEventDeduplicator, IgnoresReplayOfOwnEvent) {
     dedup.recordSent("deploy", base::asBytes("v1"));
     EXPECT_TRUE(dedup.add(event("restart", 3, /*past=*/true)));
     EXPECT_FALSE(dedup.add(event("deploy", 4, /*past=*/true)));
-    EXPECT_FALSE(dedup.add(event("deploy", 4, /*past=*/true))) << "nor when we join once more";
-    EXPECT_TRUE(dedup.add(event("deploy", 5, /*past=*/true))) << "another one said it too";
+    EXPECT_FALSE(dedup.add(event("deploy", 4, /*past=*/true)))
+        << "replayed again after another rejoin";
+    EXPECT_TRUE(dedup.add(event("deploy", 5, /*past=*/true))) << "another node sent the same event";
 }
 
 TEST(UserEventDeduplicator, AlwaysReportsLiveEvent) {

@@ -45,7 +45,7 @@ TEST(KeySources, RejectsSourceWithoutValidKey) {
     EXPECT_NE(keyError({{"secret!"}, {}}), "");
     EXPECT_EQ(keyError({{"secret!"}, {}}).find("secret"), std::string::npos);
     EXPECT_NE(keyError({{""}, {}}), "");
-    EXPECT_EQ(keyError({}, ""), "SWIMSCOPE_KEYS is set: there is no key in it");
+    EXPECT_EQ(keyError({}, ""), "Invalid SWIMSCOPE_KEYS: no gossip key found");
     for (const std::string& path : {std::string("/nonexistent/keys"), testing::TempDir(),
                                     std::string("/dev/zero"), std::string("/dev/null")}) {
         EXPECT_NE(keyError({{}, path}), "") << path;

@@ -79,7 +79,7 @@ TEST(Settings, RejectsInvalidOptions) {
     EXPECT_NE(validationError(settings).find("UDP buffer"), std::string::npos);
     settings = joinSettings();
     settings.bind = "127.0.0.1 :1";
-    EXPECT_NE(validationError(settings).find("names no address"), std::string::npos);
+    EXPECT_NE(validationError(settings).find("does not contain an IP address"), std::string::npos);
 }
 
 TEST(Settings, ObservingRequiresSeedWhenAutoStarting) {
@@ -87,7 +87,7 @@ TEST(Settings, ObservingRequiresSeedWhenAutoStarting) {
     ASSERT_TRUE(checked);
     EXPECT_EQ(checked->bind.toString(), "0.0.0.0:0");
     LiveSettings settings;
-    EXPECT_EQ(validationError(settings), "watching begins at a member: give at least one address");
+    EXPECT_EQ(validationError(settings), "Observe mode requires the address of at least one node");
     settings.autoStart = false;
     EXPECT_EQ(validationError(settings), "");
     settings = observeSettings();
@@ -110,7 +110,8 @@ TEST(Settings, ReservesConfiguredPortForLocalNode) {
     EXPECT_EQ(checkSettings(settings)->bind.toString(), "127.0.0.9:0");
     EXPECT_EQ(checkSettings(settings)->listen.front().toString(), "127.0.0.9:99");
     settings.mode = events::AccessMode::Observe;
-    EXPECT_EQ(checkSettings(settings)->bind.toString(), "127.0.0.9:99") << "members ping us there";
+    EXPECT_EQ(checkSettings(settings)->bind.toString(), "127.0.0.9:99")
+        << "nodes send reverse probes to this address";
 }
 
 TEST(Settings, RejectsServerRolesUnlessAllowed) {
@@ -118,7 +119,7 @@ TEST(Settings, RejectsServerRolesUnlessAllowed) {
         LiveSettings settings = joinSettings();
         settings.app = "serf";
         settings.tags = {{"role", role}};
-        EXPECT_NE(validationError(settings).find("take us for one of their servers"),
+        EXPECT_NE(validationError(settings).find("treat the local node as a server"),
                   std::string::npos);
         settings.allowServerTags = true;
         EXPECT_EQ(validationError(settings), "");
@@ -144,17 +145,17 @@ TEST(Settings, AdditionalAddressesInheritPort) {
 TEST(Settings, RejectsInvalidKeyAndLabelLengths) {
     LiveSettings settings = joinSettings();
     settings.keys = {base::Bytes(16, 1), base::Bytes(17, 1)};
-    EXPECT_EQ(validationError(settings), "a gossip key has 16, 24 or 32 bytes, this one has 17");
+    EXPECT_EQ(validationError(settings), "Invalid gossip key: expected 16, 24 or 32 bytes, got 17");
     settings.keys = {base::Bytes(16, 1), base::Bytes(24, 2), base::Bytes(32, 3)};
     EXPECT_EQ(validationError(settings), "");
     settings.label = std::string(256, 'x');
-    EXPECT_EQ(validationError(settings), "a label has at most 255 bytes, this one has 256");
+    EXPECT_EQ(validationError(settings), "Label too long: 256 bytes (maximum 255)");
 }
 
 TEST(Settings, RejectsInvalidMetadata) {
     LiveSettings settings = joinSettings();
     settings.meta = base::Bytes(513, 'x');
-    EXPECT_EQ(validationError(settings), "metadata has at most 512 bytes, this has 513");
+    EXPECT_EQ(validationError(settings), "Metadata too large: 513 bytes (maximum 512)");
     settings.meta = base::toBytes("x");
     settings.tags = {{"a", "b"}};
     EXPECT_NE(validationError(settings), "");
@@ -177,7 +178,7 @@ TEST(Settings, RejectsInvalidAppNameSeedAndAddress) {
     LiveSettings settings = joinSettings();
     settings.app = "klingon";
     EXPECT_EQ(validationError(settings),
-              "there is no dialect \"klingon\"; they are auto, plain, serf and alertmanager");
+              "Invalid application \"klingon\": expected auto, plain, serf or alertmanager");
     settings = joinSettings();
     settings.name = std::string(256, 'x');
     EXPECT_NE(validationError(settings), "");
@@ -190,8 +191,7 @@ TEST(Settings, RejectsInvalidAppNameSeedAndAddress) {
     EXPECT_NE(validationError(settings), "");
     settings = joinSettings();
     settings.bind = "nonsense";
-    EXPECT_EQ(validationError(settings),
-              "the bind address is wrong: \"nonsense\" is not an IP address");
+    EXPECT_EQ(validationError(settings), "Invalid bind address: \"nonsense\" is not an IP address");
     settings = joinSettings();
     settings.advertise = "0.0.0.0";
     EXPECT_NE(validationError(settings), "");
@@ -213,9 +213,7 @@ TEST(Settings, RejectsMalformedSeeds) {
     for (const char* seed : {"127.0.0.1:99999", "127.0.0.1:0", "x/", "/x", "host:", "a b:x", " "}) {
         LiveSettings settings = joinSettings();
         settings.seeds = {"fine:1", seed};
-        EXPECT_NE(validationError(settings).find("is not an address of a member"),
-                  std::string::npos)
-            << seed;
+        EXPECT_NE(validationError(settings).find("Invalid seed"), std::string::npos) << seed;
     }
 }
 
@@ -223,7 +221,8 @@ TEST(Settings, RejectsNameWithControlCharacters) {
     for (const char* name : {"a\nb", "a\tb", "a\rb"}) {
         LiveSettings settings = joinSettings();
         settings.name = name;
-        EXPECT_EQ(validationError(settings), "a node name is printable text on one line");
+        EXPECT_EQ(validationError(settings),
+                  "Invalid node name: expected a single line of printable text");
     }
 }
 

@@ -31,41 +31,42 @@ base::Bytes errAnswer(const wire::Security& security) {
 TEST(Exchange, ReportsWrongKey) {
     const wire::Security local = withKey(1);
     EXPECT_EQ(faultText(local, errAnswer(withKey(2))),
-              "wrong key: 10.0.0.2:7946 is encrypted with a key that we do not have");
+              "key mismatch: 10.0.0.2:7946 uses a gossip key that is not installed");
 }
 
 TEST(Exchange, ReportsMissingKey) {
     const wire::Security local;
     EXPECT_EQ(faultText(local, errAnswer(withKey(2))),
-              "10.0.0.2:7946 is encrypted, and we have no key");
+              "10.0.0.2:7946 uses encryption, but no gossip key is configured");
 }
 
 TEST(Exchange, ReportsUnencryptedResponse) {
     const wire::Security local = withKey(1);
     EXPECT_EQ(faultText(local, errAnswer(wire::Security{})),
-              "10.0.0.2:7946 is not encrypted, but we have a key");
+              "10.0.0.2:7946 does not use encryption, but a gossip key is configured");
 }
 
 TEST(Exchange, ReportsCloseWithoutResponse) {
     const wire::Security local;
-    EXPECT_NE(faultText(local, {}).find("without an answer"), std::string::npos);
+    EXPECT_NE(faultText(local, {}).find("without a response"), std::string::npos);
 }
 
 TEST(Exchange, ReportsTruncatedResponse) {
     const wire::Security local;
     const base::Bytes whole = wire::encodePushPull(true, {}, {});
-    EXPECT_NE(faultText(local, {whole.begin(), whole.end() - 4}).find("in the middle"),
-              std::string::npos);
+    EXPECT_NE(
+        faultText(local, {whole.begin(), whole.end() - 4}).find("before the message was complete"),
+        std::string::npos);
 }
 
 TEST(Exchange, DistinguishesDialFailureFromBrokenConnection) {
     const wire::Security local;
     Exchange exchange = Exchange::pushPull({1}, kPeer, 0, local);
     EXPECT_EQ(exchange.describeConnectionError(base::verbatim("connection refused")).english(),
-              "could not reach 10.0.0.2:7946: connection refused");
+              "cannot connect to 10.0.0.2:7946: connection refused");
     exchange.setOpened();
     EXPECT_EQ(exchange.describeConnectionError(base::verbatim("reset")).english(),
-              "the connection with 10.0.0.2:7946 broke: reset");
+              "connection to 10.0.0.2:7946 failed: reset");
 }
 
 TEST(Exchange, StoresRequestDetails) {

@@ -20,9 +20,9 @@ TEST(JoinPlan, TriesSeedsInOrderAndReportsFailures) {
     config.dialSucceeded(3);
     EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
     EXPECT_TRUE(config.ok());
-    EXPECT_EQ(config.summary().english(),
-              "joined through 10.0.0.2:77 (3 nodes known there); failed: 10.0.0.1: connection "
-              "refused");
+    EXPECT_EQ(
+        config.summary().english(),
+        "Joined through 10.0.0.2:77 (3 nodes listed). Failed seeds: 10.0.0.1: connection refused");
 }
 
 TEST(JoinPlan, ListsAllReasonsWhenAllSeedsFail) {
@@ -34,7 +34,7 @@ TEST(JoinPlan, ListsAllReasonsWhenAllSeedsFail) {
     }
     EXPECT_FALSE(config.ok());
     const std::string text = config.summary().english();
-    EXPECT_EQ(text.find("no seed could be joined"), 0u);
+    EXPECT_EQ(text.find("Cannot join any seed"), 0u);
     EXPECT_NE(text.find("10.0.0.1: timed out"), std::string::npos);
     EXPECT_NE(text.find("bad:port:x/"), std::string::npos);
     EXPECT_NE(text.find(":1"), std::string::npos);
@@ -54,26 +54,26 @@ TEST(JoinPlan, TriesEveryResolvedAddress) {
     dial(config);
     config.dialSucceeded(1);
     EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
-    EXPECT_EQ(config.summary().english(), "joined through web (1 node known there)");
+    EXPECT_EQ(config.summary().english(), "Joined through web (1 node listed)");
 }
 
 TEST(JoinPlan, SkipsOwnAddress) {
     JoinPlan config({"10.0.0.9"}, 7946, kSelf);
     EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
     EXPECT_EQ(config.summary().english(),
-              "no seed could be joined: 10.0.0.9: it is our own address");
+              "Cannot join any seed: 10.0.0.9: the address belongs to the local node");
 }
 
 TEST(JoinPlan, DoesNotRepeatAddressInSummary) {
     JoinPlan config({"10.0.0.1:7946", "n/10.0.0.2"}, 7946, kSelf);
     dial(config);
-    config.dialFailed(base::verbatim("10.0.0.1:7946 is not encrypted, but we have a key"));
+    config.dialFailed(base::verbatim("10.0.0.1:7946 does not use encryption"));
     dial(config);
-    config.dialFailed(base::verbatim("could not reach 10.0.0.2:7946: refused"));
+    config.dialFailed(base::verbatim("cannot connect to 10.0.0.2:7946: refused"));
     EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
     EXPECT_EQ(config.summary().english(),
-              "no seed could be joined: 10.0.0.1:7946 is not encrypted, but we have a key; "
-              "n/10.0.0.2: could not reach 10.0.0.2:7946: refused");
+              "Cannot join any seed: 10.0.0.1:7946 does not use encryption; n/10.0.0.2: cannot "
+              "connect to 10.0.0.2:7946: refused");
 }
 
 TEST(JoinPlan, RejectsUnnamedSeedWhenNamesRequired) {
@@ -81,13 +81,14 @@ TEST(JoinPlan, RejectsUnnamedSeedWhenNamesRequired) {
     EXPECT_EQ(dial(config).to.toString(), "10.0.0.2:7946");
     config.dialSucceeded(1);
     EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
-    EXPECT_NE(config.summary().english().find("10.0.0.1: names are required"), std::string::npos);
+    EXPECT_NE(config.summary().english().find("10.0.0.1: a node name is required"),
+              std::string::npos);
 }
 
 TEST(JoinPlan, ReportsEmptySeedList) {
     JoinPlan config({}, 7946, kSelf);
     EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
-    EXPECT_EQ(config.summary().english(), "no seed was given");
+    EXPECT_EQ(config.summary().english(), "Cannot join: no seed specified");
 }
 
 }  // namespace

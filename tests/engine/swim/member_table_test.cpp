@@ -71,7 +71,7 @@ TEST(MemberTable, FindsByHashInTablesSharingPools) {
     EXPECT_EQ(find(here, "n2"), here.table.find("n2"));
     EXPECT_EQ(find(there, "n2"), MemberTable::kNone);
     EXPECT_EQ(find(there, "n1"), find(here, "n1"));
-    EXPECT_EQ(find(here, "nobody"), MemberTable::kNone);
+    EXPECT_EQ(find(here, "missing"), MemberTable::kNone);
 }
 
 TEST(MemberTable, StoresRowFields) {

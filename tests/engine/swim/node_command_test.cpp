@@ -43,7 +43,7 @@ TEST(Leaving, LastNodeLeavesImmediately) {
     ASSERT_TRUE(a.result(id));
     EXPECT_TRUE(a.result(id)->ok);
     const auto again = network.submit(a, Leave{});
-    EXPECT_EQ(a.result(again)->text, "we have already left");
+    EXPECT_EQ(a.result(again)->text, "The local node has already left");
 }
 
 TEST(Leaving, TimesOutWithoutReachablePeers) {
@@ -73,7 +73,7 @@ TEST(Sending, BestEffortIsUnconfirmed) {
     TestCluster pair(2);
     const auto result =
         pair.await(pair.a(), pair.network.submit(pair.a(), SendBestEffort{"b", base::Bytes{1, 2}}));
-    EXPECT_TRUE(mentions(result, "nobody confirms its arrival"));
+    EXPECT_TRUE(mentions(result, "unacknowledged"));
     pair.network.run(1s);
     EXPECT_EQ(pair.b().all<MessageReceived>().size(), 1u);
 }
@@ -86,7 +86,7 @@ TEST(Sending, WarnsOnLargePacketAndRejectsOversized) {
     };
     const auto large = send(20000);
     EXPECT_TRUE(large->ok);
-    EXPECT_TRUE(mentions(large, "larger than the 1400 bytes"));
+    EXPECT_TRUE(mentions(large, "exceeds 1400 bytes"));
     const auto tooLarge = send(70000);
     EXPECT_FALSE(tooLarge->ok);
     EXPECT_TRUE(mentions(tooLarge, "65501"));
@@ -106,8 +106,8 @@ TEST(Sending, SendsToNonMemberAddress) {
 TEST(Sending, RejectsUnknownMember) {
     VirtualNetwork network;
     Host& a = network.add(namedConfig("a"));
-    EXPECT_TRUE(mentions(a.result(network.submit(a, SendBestEffort{"x", {}})), "no node named x"));
-    EXPECT_TRUE(mentions(a.result(network.submit(a, SendReliable{"x", {}})), "no node named x"));
+    EXPECT_TRUE(mentions(a.result(network.submit(a, SendBestEffort{"x", {}})), "Unknown node: x"));
+    EXPECT_TRUE(mentions(a.result(network.submit(a, SendReliable{"x", {}})), "Unknown node: x"));
 }
 
 TEST(Sending, RejectsOversizedReliableMessage) {
@@ -129,8 +129,8 @@ TEST(Broadcasting, ReportsProgress) {
         }
     }
     ASSERT_EQ(texts.size(), 3u);
-    EXPECT_EQ(texts[0], "queued");
-    EXPECT_EQ(texts[1], "sent to 1 of 2 other members");
+    EXPECT_EQ(texts[0], "Queued");
+    EXPECT_EQ(texts[1], "Sent to 1 of 2 peers");
     group.network.run(1s);
     EXPECT_TRUE(group.b().hasEvent<MessageReceived>() || group.c().hasEvent<MessageReceived>());
 }
@@ -145,9 +145,9 @@ std::size_t countReceivers(TestCluster& group) {
 TEST(Broadcasting, ResultReportsRecipientCount) {
     using RelayedBy = Broadcast::RelayedBy;
     const std::pair<RelayedBy, const char*> cases[]{
-        {RelayedBy::None, "memberlist does not pass it on"},
-        {RelayedBy::Swimscope, "only nodes of Swimscope pass it on"},
-        {RelayedBy::All, "these pass it on"},
+        {RelayedBy::None, "not relayed by memberlist"},
+        {RelayedBy::Swimscope, "relayed only by Swimscope nodes"},
+        {RelayedBy::All, "relayed by the recipients"},
     };
     for (const auto& [relayedBy, expectedText] : cases) {
         TestCluster group(20);
@@ -159,7 +159,8 @@ TEST(Broadcasting, ResultReportsRecipientCount) {
         EXPECT_EQ(result->coverage->sentTo, countReceivers(group));
         EXPECT_LT(result->coverage->sentTo, 19u) << "the limit allows fewer packets";
         EXPECT_TRUE(mentions(result, expectedText)) << result->text;
-        EXPECT_EQ(result->ok, relayedBy != RelayedBy::None) << "the others never hear of it";
+        EXPECT_EQ(result->ok, relayedBy != RelayedBy::None)
+            << "without relaying, some peers never receive the broadcast";
     }
 }
 
@@ -170,7 +171,7 @@ TEST(Broadcasting, ReachesOnlyPeerCompletely) {
     ASSERT_TRUE(result && result->coverage);
     EXPECT_TRUE(result->ok);
     EXPECT_EQ(*result->coverage, (BroadcastCoverage{1, 1}));
-    EXPECT_EQ(result->text, "sent to 1 other member, the only one");
+    EXPECT_EQ(result->text, "Sent to 1 peer");
 }
 
 TEST(Broadcasting, RejectsOversizedPayloadWithLimit) {
@@ -183,7 +184,7 @@ TEST(Broadcasting, RejectsOversizedPayloadWithLimit) {
     const auto fits = network.submit(a, Broadcast{base::Bytes(1360, 1)});
     EXPECT_FALSE(a.result(fits));
     const auto over = network.submit(a, Broadcast{base::Bytes(1361, 1)});
-    EXPECT_TRUE(mentions(a.result(over), "which takes 1360"));
+    EXPECT_TRUE(mentions(a.result(over), "(maximum 1360)"));
 }
 
 TEST(Broadcasting, DeliversMaximumPayload) {
@@ -267,10 +268,10 @@ TEST(RequiredNames, RejectsAddressWithoutName) {
     Host& a = network.add(config);
     Host& b = network.add(namedConfig("b"));
     const auto bare = network.submit(a, SendToAddress{b.address, base::Bytes{5}});
-    EXPECT_TRUE(mentions(a.result(bare), "names are required"));
+    EXPECT_TRUE(mentions(a.result(bare), "a node name is required"));
     EXPECT_TRUE(a.result(network.submit(a, SendToAddress{b.address, base::Bytes{5}, "b"}))->ok);
     const auto unnamed = network.submit(a, Join{{b.address.toString()}});
-    EXPECT_TRUE(mentions(a.result(unnamed), "names are required"));
+    EXPECT_TRUE(mentions(a.result(unnamed), "a node name is required"));
     network.submit(a, Join{{"b/" + b.address.toString()}});
     EXPECT_TRUE(network.runUntil([&] { return network.converged(2); }, 30s));
 }
@@ -308,7 +309,7 @@ TEST(ApplicationPing, ReachesNonMemberAddress) {
     network.run(1s);
     EXPECT_TRUE(a.result(right)->ok);
     EXPECT_EQ(a.result(right)->elapsed, 2 * network.delay);
-    EXPECT_TRUE(mentions(a.result(wrong), "no response from c"));
+    EXPECT_TRUE(mentions(a.result(wrong), "No response from c"));
 }
 
 TEST(Keys, ErrorsDoNotRevealKey) {
@@ -343,7 +344,7 @@ TEST(Commands, PayloadLimitsMatchAcceptedSizes) {
         EXPECT_TRUE(answer(SendBestEffort{"b", base::Bytes(space.datagram, 'x')})->ok);
         EXPECT_FALSE(answer(SendBestEffort{"b", base::Bytes(space.datagram + 1, 'x')})->ok);
         const auto whole = answer(SendBestEffort{"b", base::Bytes(space.bestEffort, 'x')});
-        EXPECT_EQ(whole->text.find("larger than"), std::string::npos) << whole->text;
+        EXPECT_EQ(whole->text.find("exceeds"), std::string::npos) << whole->text;
         EXPECT_FALSE(answer(SendReliable{"b", base::Bytes(space.reliable + 1, 'x')})->ok);
         // A message of exactly the reported limit is delivered.
         EXPECT_TRUE(answer(SendReliable{"b", base::Bytes(space.reliable, 'x')})->ok);

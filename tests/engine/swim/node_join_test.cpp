@@ -18,7 +18,7 @@ std::string joinResultText(const HostConfig& seed, const HostConfig& newcomer) {
     network.run(5s);
     const auto result = b.result(id);
     EXPECT_EQ(result && result->ok, b.node->liveCount() == 2);
-    return result ? result->text.text() : "no outcome";
+    return result ? result->text.text() : "no result";
 }
 
 HostConfig configWithKey(std::uint8_t fill) {
@@ -38,27 +38,27 @@ bool mentions(const std::string& text, std::string_view part) {
 }
 
 TEST(Joining, BothNodesLearnEachOther) {
-    EXPECT_TRUE(
-        mentions(joinResultText({}, {}), "joined through 10.0.0.1:7946 (1 node known there)"));
+    EXPECT_TRUE(mentions(joinResultText({}, {}), "Joined through 10.0.0.1:7946 (1 node listed)"));
 }
 
 TEST(Joining, SucceedsWithMatchingKeyAndLabel) {
     HostConfig config = configWithKey(3);
     config.label = "blue";
-    EXPECT_TRUE(mentions(joinResultText(config, config), "joined through"));
+    EXPECT_TRUE(mentions(joinResultText(config, config), "Joined through"));
 }
 
 TEST(Joining, ExplainsKeyMismatches) {
-    EXPECT_TRUE(mentions(joinResultText(configWithKey(1), configWithKey(2)), "wrong key"));
-    EXPECT_TRUE(mentions(joinResultText(configWithKey(1), {}), "is encrypted, and we have no key"));
-    EXPECT_TRUE(
-        mentions(joinResultText({}, configWithKey(2)), "is not encrypted, but we have a key"));
+    EXPECT_TRUE(mentions(joinResultText(configWithKey(1), configWithKey(2)), "key mismatch"));
+    EXPECT_TRUE(mentions(joinResultText(configWithKey(1), {}),
+                         "uses encryption, but no gossip key is configured"));
+    EXPECT_TRUE(mentions(joinResultText({}, configWithKey(2)),
+                         "does not use encryption, but a gossip key is configured"));
 }
 
 TEST(Joining, RejectsDifferentLabel) {
     EXPECT_TRUE(mentions(joinResultText(configWithLabel("blue"), configWithLabel("green")),
-                         "no seed could be joined"));
-    EXPECT_TRUE(mentions(joinResultText(configWithLabel("blue"), {}), "another label"));
+                         "Cannot join any seed"));
+    EXPECT_TRUE(mentions(joinResultText(configWithLabel("blue"), {}), "label mismatch"));
 }
 
 TEST(Joining, SucceedsPartiallyAndListsFailedSeeds) {
@@ -71,7 +71,7 @@ TEST(Joining, SucceedsPartiallyAndListsFailedSeeds) {
     const auto result = b.result(id);
     ASSERT_TRUE(result);
     EXPECT_TRUE(result->ok);
-    EXPECT_TRUE(mentions(result->text, "could not reach 10.99.0.1:7946"));
+    EXPECT_TRUE(mentions(result->text, "cannot connect to 10.99.0.1:7946"));
     EXPECT_TRUE(mentions(result->text, "missing.example: host not found"));
     EXPECT_EQ(b.node->liveCount(), 2u);
 }
@@ -105,7 +105,7 @@ TEST(Joining, UnresponsiveSeedTimesOut) {
     network.run(10s);
     ASSERT_TRUE(b.result(id));
     EXPECT_FALSE(b.result(id)->ok);
-    EXPECT_TRUE(mentions(b.result(id)->text, "no answer within 1000 ms"));
+    EXPECT_TRUE(mentions(b.result(id)->text, "no response within 1000 ms"));
 }
 
 TEST(Joining, ReportsRefusedConnection) {

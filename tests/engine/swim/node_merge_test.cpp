@@ -49,12 +49,12 @@ TEST(PushPull, MergeVetoAppliesNothing) {
     VirtualNetwork network;
     Host& a = network.add(passiveConfig("a"));
     Host& b = network.add(passiveConfig("b"));
-    a.delegate.mergeVeto = "not in this house";
+    a.delegate.mergeVeto = "merge vetoed";
     network.join(b, a);
     network.run(500ms);
     EXPECT_FALSE(a.node->find("b"));
     ASSERT_TRUE(a.hasEvent<Rejected>());
-    EXPECT_NE(a.all<Rejected>().front().reason.find("not in this house"), std::string::npos);
+    EXPECT_NE(a.all<Rejected>().front().reason.find("merge vetoed"), std::string::npos);
 }
 
 TEST(PushPull, AliveVetoAppliesDuringMerge) {

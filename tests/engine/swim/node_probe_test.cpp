@@ -187,9 +187,9 @@ TEST(ApplicationPing, FailsForDeadOrUnknownNode) {
     const auto result = pair.await(pair.a(), pair.network.submit(pair.a(), SendPing{"b"}));
     ASSERT_TRUE(result);
     EXPECT_FALSE(result->ok);
-    EXPECT_EQ(result->text, "no response from b");
-    const auto unknown = pair.await(pair.a(), pair.network.submit(pair.a(), SendPing{"nobody"}));
-    EXPECT_EQ(unknown->text, "there is no node named nobody");
+    EXPECT_EQ(result->text, "No response from b");
+    const auto unknown = pair.await(pair.a(), pair.network.submit(pair.a(), SendPing{"missing"}));
+    EXPECT_EQ(unknown->text, "Unknown node: missing");
 }
 
 }  // namespace

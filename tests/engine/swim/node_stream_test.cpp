@@ -200,7 +200,7 @@ TEST(Reliable, SucceedsAfterCleanClose) {
             pair.await(pair.a(), pair.network.submit(pair.a(), SendReliable{"b", bytes}));
         ASSERT_TRUE(result);
         EXPECT_TRUE(result->ok) << result->text;
-        EXPECT_EQ(result->text.find("written to b, " + std::to_string(length) + " bytes"), 0u);
+        EXPECT_EQ(result->text.find("Sent to b (TCP, " + std::to_string(length) + " B)"), 0u);
         ASSERT_TRUE(pair.b().hasEvent<MessageReceived>());
         EXPECT_EQ(pair.b().all<MessageReceived>().back().bytes, bytes);
         EXPECT_EQ(pair.b().all<MessageReceived>().back().via, Via::Stream);
@@ -236,7 +236,8 @@ TEST(Streams, RejectsStreamsBeforeStart) {
     std::vector<Event> events;
     node.takeEvents(events);
     ASSERT_EQ(events.size(), 1u);
-    EXPECT_EQ(std::get<Rejected>(events[0]).reason, "stream closed: the node has not been started");
+    EXPECT_EQ(std::get<Rejected>(events[0]).reason,
+              "TCP connection closed: the node has not been started");
 }
 
 }  // namespace

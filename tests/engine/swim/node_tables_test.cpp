@@ -85,7 +85,7 @@ struct TwoNodes {
 
 TEST(NodeTables, MergeVetoRejectsTable) {
     TwoNodes two(namedConfig("a"), namedConfig("b"));
-    two.b->delegate.mergeVeto = "not in this house";
+    two.b->delegate.mergeVeto = "merge vetoed";
     two.network.join(*two.a, *two.b);
     // Stop at the rejection. Node "a" accepted the response, so node "b" would later learn about
     // "a" through gossip.

@@ -88,7 +88,7 @@ TEST(Options, ErrorNamesInvalidSetting) {
               std::string::npos);
     EXPECT_NE(validationError([](Options& o) {
                   o.allowed = *base::AllowList::parse(std::vector<std::string>{"10.0.0.0/8"});
-              }).find("allowed"),
+              }).find("allowlist"),
               std::string::npos);
     EXPECT_NE(validationError([](Options& o) { o.udpBufferSize = 10; }).find("UDP buffer"),
               std::string::npos);

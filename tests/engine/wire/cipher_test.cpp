@@ -87,11 +87,12 @@ TEST(Cipher, RejectsInvalidPaddingWithValidTag) {
         base::Bytes out = {7};
         EXPECT_FALSE(
             (*cipher)->open(blockWithPad(**cipher, 32, static_cast<std::uint8_t>(pad)), {}, out));
-        EXPECT_EQ(out, base::Bytes{7}) << "nothing is left behind";
+        EXPECT_EQ(out, base::Bytes{7}) << "the output is unchanged";
     }
     base::Bytes out;
-    EXPECT_FALSE((*cipher)->open(blockWithPad(**cipher, 3, 16), {}, out)) << "longer than the text";
-    EXPECT_FALSE((*cipher)->open(blockWithPad(**cipher, 0, 1), {}, out)) << "no text at all";
+    EXPECT_FALSE((*cipher)->open(blockWithPad(**cipher, 3, 16), {}, out))
+        << "padding is longer than the plaintext";
+    EXPECT_FALSE((*cipher)->open(blockWithPad(**cipher, 0, 1), {}, out)) << "empty plaintext";
     EXPECT_TRUE((*cipher)->open(blockWithPad(**cipher, 16, 16), {}, out));
     EXPECT_TRUE(out.empty());
 }

@@ -34,7 +34,7 @@ TEST(NodeStates, KeepsOrderOfMixedEncodings) {
     ASSERT_TRUE(nodes);
     EXPECT_EQ(joinNames(nodes->all()), "abc");
     EXPECT_EQ(base::toHex((*nodes)[1].meta), "0102");
-    EXPECT_EQ((*nodes)[1].port, 0) << "nothing stays of the one before";
+    EXPECT_EQ((*nodes)[1].port, 0) << "no field carries over from the previous entry";
     EXPECT_EQ((*nodes)[2].incarnation, 70000u);
     EXPECT_EQ(rest.size(), 1u);
 }

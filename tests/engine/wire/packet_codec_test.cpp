@@ -289,7 +289,8 @@ TEST(PacketCodec, IdentifiesForeignProtocols) {
         for (const Security& security : {Security{}, test::securityWith({testKey('k')}, "label")}) {
             ReasonRecorder reason;
             PacketDecoder().decode(base::asBytes(bytes), security, reason);
-            EXPECT_EQ(reason.lastReason, "that is " + std::string(name) + ", and not memberlist");
+            EXPECT_EQ(reason.lastReason,
+                      "received " + std::string(name) + " instead of memberlist traffic");
             StreamDecoder stream(security, StreamDecoder::Role::Acceptor);
             EXPECT_EQ(stream.feed(base::asBytes(bytes)), StreamDecoder::Progress::Failed);
             EXPECT_EQ(stream.reason(), reason.lastReason);

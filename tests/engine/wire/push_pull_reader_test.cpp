@@ -17,7 +17,7 @@ constexpr std::size_t kNodes = 400;
 base::Bytes bigPushPull() {
     static const base::Bytes kNodeAddress = {10, 0, 0, 1};
     const std::vector<PushNodeState> nodes(
-        kNodes, PushNodeState{"somebody", kNodeAddress, 7946, {}, 7, 1, {}});
+        kNodes, PushNodeState{"node-001", kNodeAddress, 7946, {}, 7, 1, {}});
     return encodePushPull(/*join=*/false, nodes, base::asBytes("some state"));
 }
 
@@ -29,7 +29,7 @@ std::size_t nodesIn(const base::Bytes& stream, std::size_t length, const Securit
     PushPullReader reader(decoder.partialPushPull());
     std::size_t count = 0;
     while (const auto node = reader.next()) {
-        EXPECT_EQ(node->name, "somebody");
+        EXPECT_EQ(node->name, "node-001");
         EXPECT_EQ(node->incarnation, 7u);
         ++count;
     }
@@ -112,7 +112,7 @@ TEST(PushPullReader, ReadsNothingWithoutHeader) {
     const base::Bytes cut = {0x83, 0xa4};
     EXPECT_FALSE(PushPullReader({}).hasHeader());
     EXPECT_FALSE(PushPullReader(cut).hasHeader());
-    EXPECT_EQ(nodesIn(base::Bytes{2, 0x80}, 2), 0u) << "an ack is no push/pull";
+    EXPECT_EQ(nodesIn(base::Bytes{2, 0x80}, 2), 0u) << "an ack is not a push/pull";
 }
 
 }  // namespace

@@ -133,7 +133,7 @@ TEST(StreamCodec, CompletesWithoutEndOfInput) {
         ASSERT_EQ(decoder.feed(base::BytesView(stream).subspan(i, 1)), Progress::NeedMore);
     }
     EXPECT_EQ(decoder.feed(base::BytesView(stream).last(1)), Progress::Done);
-    EXPECT_EQ(decoder.feed(stream), Progress::Done) << "what follows is ignored";
+    EXPECT_EQ(decoder.feed(stream), Progress::Done) << "trailing bytes are ignored";
     EXPECT_EQ(std::get<PushPull>(decoder.message()).nodes.size(), 3u);
     EXPECT_EQ(base::asText(std::get<PushPull>(decoder.message()).userState), "state");
 }
@@ -352,7 +352,7 @@ TEST(StreamCodec, SurvivesMutatedStreams) {
         const std::size_t piece = 1 + random.below(stream.size());
         const auto cut = decodedAs(role, stream, none, piece);
         const auto whole = decodedAs(role, stream, none);
-        ASSERT_EQ(isDone(*cut), isDone(*whole)) << "the pieces must not matter";
+        ASSERT_EQ(isDone(*cut), isDone(*whole)) << "the result must not depend on chunk boundaries";
     }
 }
 

@@ -95,9 +95,9 @@ private Q_SLOTS:
         }();
         QTRY_VERIFY_WITH_TIMEOUT(lastResult() != pendingText, kTimeoutMs);
         QVERIFY2(lastResult().contains(peer()), qPrintable(lastResult()));
-        m_bridge->send({{}, "everybody", /*reliable=*/false, /*text=*/true});
+        m_bridge->send({{}, "to all nodes", /*reliable=*/false, /*text=*/true});
         QTRY_VERIFY_WITH_TIMEOUT(lastResult() != pendingText, kTimeoutMs);
-        m_bridge->send({"nobody", "hello", /*reliable=*/true, /*text=*/true});
+        m_bridge->send({"no-such-node", "hello", /*reliable=*/true, /*text=*/true});
         QTRY_VERIFY_WITH_TIMEOUT(lastResult() != pendingText, kTimeoutMs);
         const auto& log = m_bridge->messages();
         QCOMPARE(log.rowCount(), 3);
@@ -119,8 +119,8 @@ private Q_SLOTS:
         m_bridge->submitLine("members");
         QTRY_VERIFY_WITH_TIMEOUT(consoleContains(peer() + " "), kTimeoutMs);
         m_bridge->submitLine("health");
-        QTRY_VERIFY_WITH_TIMEOUT(consoleContains("health score"), kTimeoutMs);
-        m_bridge->submitLine("send nobody hello");
+        QTRY_VERIFY_WITH_TIMEOUT(consoleContains("Health score"), kTimeoutMs);
+        m_bridge->submitLine("send no-such-node hello");
         QTRY_COMPARE_WITH_TIMEOUT(lastConsoleKind(), int(ConsoleModel::Failure), kTimeoutMs);
         QCOMPARE(m_bridge->messages().rowCount(), 1);
     }
@@ -133,7 +133,7 @@ private Q_SLOTS:
         m_bridge->submitLine("no-such-command");
         QCOMPARE(lastConsoleKind(), int(ConsoleModel::Failure));
         m_bridge->submitLine("members");
-        QVERIFY(consoleContains("There is no session"));
+        QVERIFY(consoleContains("Not connected"));
         QSignalSpy quit(m_bridge.get(), &SessionBridge::quitRequested);
         m_bridge->submitLine("quit");
         QCOMPARE(quit.count(), 1);
@@ -153,7 +153,7 @@ private Q_SLOTS:
         QCOMPARE(m_bridge->start(demo(1)), QString());
         QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
         const QString other = peer();
-        m_bridge->send({other, "last words", /*reliable=*/true, /*text=*/true});
+        m_bridge->send({other, "final message", /*reliable=*/true, /*text=*/true});
         m_bridge->stop();
         // Requests made while leaving are ignored.
         m_bridge->send({other, "too late", /*reliable=*/true, /*text=*/true});
@@ -164,7 +164,7 @@ private Q_SLOTS:
         QVERIFY2(events.contains("leave scope"), qPrintable(events.join('\n')));
         QCOMPARE(m_bridge->nodes().record("scope")->state(), MemberState::Left);
         QCOMPARE(m_bridge->messages().rowCount(), 1);
-        QVERIFY2(!lastResult().contains("under way"), qPrintable(lastResult()));
+        QVERIFY2(!lastResult().contains("sending"), qPrintable(lastResult()));
     }
 
     void invalidSettingsKeepRunningSession() {
@@ -183,7 +183,7 @@ private Q_SLOTS:
         m_bridge->submitLine("key add " + key);
         m_bridge->submitLine(key);
         m_bridge->submitLine("keys " + key);
-        QVERIFY(consoleContains("Not understood"));
+        QVERIFY(consoleContains("Invalid command"));
         QVERIFY(!consoleContains(key));
     }
 
@@ -212,7 +212,7 @@ private Q_SLOTS:
                         {},
                         /*coalesce=*/false,
                         /*envelope=*/true});
-        QTRY_VERIFY_WITH_TIMEOUT(!lastResult().contains("under way"), kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!lastResult().contains("sending"), kTimeoutMs);
         const auto& log = m_bridge->messages();
         QVERIFY2(!log.index(0, 0).data(MessageLogModel::FailedRole).toBool(),
                  qPrintable(lastResult()));

@@ -123,7 +123,7 @@ private Q_SLOTS:
         QCOMPARE(model.columnCount(), 100);
         QCOMPARE(model.rowCount(), 5000);
         QCOMPARE(model.disagreeingRows(), 715);
-        qInfo("100 observers of 5,000: a turn of the window took %.2f ms at most, %.2f ms of work",
+        qInfo("100 views of 5,000 nodes: longest event loop iteration %.2f ms, %.2f ms of work",
               longest, longestWork);
     }
 

@@ -52,7 +52,7 @@ private Q_SLOTS:
         auto frame = labFrame(3);
         frame->viewpoint = sim::kNoHost;
         model.setFrame(frame);
-        QCOMPARE(viewpoint->currentText(), QStringLiteral("everybody"));
+        QCOMPARE(viewpoint->currentText(), QStringLiteral("All nodes"));
     }
 
     void narrowPageCollapsesSidePanel() {
@@ -118,7 +118,7 @@ private Q_SLOTS:
         LabPage page(model);
         page.show();
         model.setFrame(labFrame(3));
-        auto* over = page.findChild<QLabel*>("labOver");
+        auto* over = page.findChild<QLabel*>("labFinished");
         QVERIFY(!over->isVisible());
         model.markEnded();
         QVERIFY(over->isVisible());
@@ -132,9 +132,9 @@ private Q_SLOTS:
         LabModel model;
         LabPage page(model);
         page.show();
-        model.reportError(QStringLiteral("n-02 is dead already"));
+        model.reportError(QStringLiteral("n-02 is not running"));
         QCOMPARE(page.findChild<QLabel*>("labProblem")->text(),
-                 QStringLiteral("n-02 is dead already"));
+                 QStringLiteral("n-02 is not running"));
     }
 };
 

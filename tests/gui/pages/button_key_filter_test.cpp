@@ -95,20 +95,19 @@ private Q_SLOTS:
         open(window);
         before->setFocus();
         press(Qt::Key_Tab);
-        QCOMPARE(focused(), QStringLiteral("contactTap"));
+        QCOMPARE(focused(), QStringLiteral("modeObserve"));
         press(Qt::Key_Right);
-        QCOMPARE(focused(), QStringLiteral("contactJoin"));
+        QCOMPARE(focused(), QStringLiteral("modeJoin"));
         QCOMPARE(cards->mode(), AccessMode::Join);
         press(Qt::Key_Left);
-        press(Qt::Key_Left);
-        QCOMPARE(cards->mode(), AccessMode::ObserveTcp);
+        QCOMPARE(cards->mode(), AccessMode::Observe);
         // If the selection is changed programmatically, Shift+Tab must return to the newly selected
         // card.
         cards->setMode(AccessMode::Join);
         press(Qt::Key_Tab);
         QCOMPARE(focused(), QStringLiteral("after"));
         QTest::keyClick(after, Qt::Key_Backtab, Qt::ShiftModifier);
-        QCOMPARE(focused(), QStringLiteral("contactJoin"));
+        QCOMPARE(focused(), QStringLiteral("modeJoin"));
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Backtab, Qt::ShiftModifier);
         QCOMPARE(focused(), QStringLiteral("before"));
     }
@@ -118,9 +117,9 @@ private Q_SLOTS:
         QSignalSpy selected(&sideBar, &SideBar::viewSelected);
         sideBar.setView(SideBar::Events);
         open(sideBar);
-        sideBar.findChild<QWidget*>("railLinks")->setFocus();
-        sideBar.findChild<QWidget*>("railNodes")->setFocus(Qt::TabFocusReason);
-        QCOMPARE(focused(), QStringLiteral("railEvents"));
+        sideBar.findChild<QWidget*>("sideBarConnectivity")->setFocus();
+        sideBar.findChild<QWidget*>("sideBarNodes")->setFocus(Qt::TabFocusReason);
+        QCOMPARE(focused(), QStringLiteral("sideBarEvents"));
         press(Qt::Key_Down);
         QCOMPARE(sideBar.view(), int(SideBar::Messages));
         QCOMPARE(selected.count(), 1);

@@ -20,11 +20,11 @@ private Q_SLOTS:
     void showsSummaryAdviceAndEvidence() {
         DiagnosisPanel panel;
         panel.show();
-        panel.showFinding(
-            makeEndpointDiagnosis("10.0.0.1:7946", CauseCode::NoKey, "It is <b>encrypted</b>."));
+        panel.showFinding(makeEndpointDiagnosis("10.0.0.1:7946", CauseCode::NoKey,
+                                                "The cluster is <b>encrypted</b>."));
         const auto text = [&](const char* name) { return panel.findChild<QLabel*>(name)->text(); };
-        QCOMPARE(text("verdictSentence"), QStringLiteral("It is <b>encrypted</b>."));
-        QCOMPARE(panel.findChild<QLabel*>("verdictSentence")->textFormat(), Qt::PlainText);
+        QCOMPARE(text("verdictMessage"), QStringLiteral("The cluster is <b>encrypted</b>."));
+        QCOMPARE(panel.findChild<QLabel*>("verdictMessage")->textFormat(), Qt::PlainText);
         QCOMPARE(text("verdictFix"), QStringLiteral("Do it."));
         QCOMPARE(text("verdictEvidence"), QStringLiteral("TCP: sent\nTCP: got"));
         const auto* bytes = panel.findChild<QLabel*>("verdictBytes");

@@ -179,20 +179,21 @@ private Q_SLOTS:
         m_window->pages.nodes().setFilter("7946");
         table.setCurrentIndex(
             m_window->nodes.index(m_window->nodes.rowOf("b"), NodeTableModel::StateColumn));
-        QVERIFY(withMenu(rightClick(table),
-                         [](QMenu& menu) { findAction(menu, "Filter by this")->trigger(); }));
+        QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {
+            findAction(menu, "Filter by state:suspect")->trigger();
+        }));
         QCOMPARE(m_window->nodes.filterText(), QStringLiteral("7946 state:suspect"));
         QCOMPARE(m_window->nodes.rowCount(), 1);
         table.setCurrentIndex(m_window->nodes.index(0, NodeTableModel::TimeInState));
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {
-            const QAction* filter = findAction(menu, "Filter by this");
+            const QAction* filter = findAction(menu, "Filter by this value");
             QVERIFY(!filter->isEnabled() && !filter->toolTip().isEmpty());
         }));
     }
 
     void eventOffersActionsOfItsNode() {
         applyEvents(
-            m_builder.joined("a").notice(events::SessionNotice::Severity::Info, "all is well"));
+            m_builder.joined("a").notice(events::SessionNotice::Severity::Info, "cluster healthy"));
         m_window->pages.setView(SideBar::Events);
         QTableView& table = m_window->pages.events().table();
         selectRow(table, 0);
@@ -203,7 +204,7 @@ private Q_SLOTS:
         // For an event without a node, the node actions are disabled and explain why.
         selectRow(table, 1);
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {
-            for (const char* text : {"Show in Nodes", "Peek from here", "Copy address"}) {
+            for (const char* text : {"Show in Nodes", "Fetch member list", "Copy address"}) {
                 const QAction* action = findAction(menu, text);
                 QVERIFY2(!action->isEnabled() && !action->toolTip().isEmpty(), text);
             }
@@ -217,8 +218,8 @@ private Q_SLOTS:
         QTableView& table = m_window->pages.messages().table();
         table.setCurrentIndex(m_window->messages.index(0, MessageLogModel::Result));
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {
-            const QAction* filter = findAction(menu, "Filter by this");
-            QCOMPARE(filter->text(), QStringLiteral("&Filter by this"));
+            const QAction* filter = findAction(menu, "Filter by this value");
+            QCOMPARE(filter->text(), QStringLiteral("&Filter by this value"));
             QVERIFY(!filter->isEnabled());
         }));
     }
@@ -231,8 +232,8 @@ private Q_SLOTS:
         QVERIFY(withMenu(rightClick(m_window->pages.memberViews().matrix()), [](QMenu& menu) {
             QVERIFY(findAction(menu, "d")->menu() != nullptr);
             const QMenu& observer = *findAction(menu, "a")->menu();
-            QVERIFY(findAction(observer, "Show in Beliefs") == nullptr);
-            findAction(observer, "Peek from here")->trigger();
+            QVERIFY(findAction(observer, "Show in Member views") == nullptr);
+            findAction(observer, "Fetch member list")->trigger();
         }));
         QCOMPARE(fetched.at(0).at(0).toString(), QStringLiteral("a"));
     }
@@ -246,7 +247,7 @@ private Q_SLOTS:
             QVERIFY(findAction(menu, "a")->menu() != nullptr);
             findAction(menu, "Copy rows")->trigger();
         }));
-        QVERIFY(QApplication::clipboard()->text().contains("The member g is gone") ||
+        QVERIFY(QApplication::clipboard()->text().contains("Node g is down") ||
                 QApplication::clipboard()->text().contains("since 2026"));
     }
 

@@ -51,7 +51,7 @@ private Q_SLOTS:
         auto& scroll = *dialog.findChild<QScrollArea*>("connectionScroll");
         QTRY_VERIFY(scroll.verticalScrollBar()->maximum() > 200);
         QWidget* focused = dialog.focusWidget();
-        for (const char* name : {"timingChoice", "dialectChoice"}) {
+        for (const char* name : {"timingChoice", "appChoice"}) {
             auto& choice = *dialog.findChild<QComboBox*>(QLatin1String(name));
             const int before = choice.currentIndex();
             scroll.verticalScrollBar()->setValue(0);

@@ -16,8 +16,8 @@ inline sim::LabDecision labStep(int milliseconds, sim::HostId observer, sim::Hos
     step.at = base::Instant(std::chrono::milliseconds(milliseconds));
     step.observer = observer;
     step.explanation.rule = rule;
-    step.explanation.text = base::phrase("{0} hears that {1} left on purpose", std::string("n-01"),
-                                         "n-0" + std::to_string(subject));
+    step.explanation.text = base::phrase("{0} marked {1} as left after a graceful leave.",
+                                         std::string("n-01"), "n-0" + std::to_string(subject));
     step.subjects = {subject};
     return step;
 }

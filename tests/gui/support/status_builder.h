@@ -91,7 +91,7 @@ public:
     StatusBuilder& healthy() {
         m_status.headline = {};
         m_status.headline.healthy = true;
-        m_status.headline.text = base::phrase("all members answer and agree");
+        m_status.headline.text = base::phrase("all nodes alive, views consistent");
         return *this;
     }
     StatusBuilder& headline(diagnosis::Severity severity, base::Phrase text,
@@ -121,10 +121,10 @@ private:
         finding.cause = cause;
         finding.severity = severity;
         finding.subject = subject;
-        finding.text = base::phrase("the member {0} is gone", subject);
-        finding.evidence = {base::phrase("nobody holds {0} alive", subject),
-                            base::phrase("its port refuses")};
-        finding.advice = base::phrase("Start {0} again.", subject);
+        finding.text = base::phrase("node {0} is down", subject);
+        finding.evidence = {base::phrase("no node reports {0} as alive", subject),
+                            base::phrase("port is closed")};
+        finding.advice = base::phrase("Restart {0}.", subject);
         finding.nodes = {subject, "a"};
         finding.culpritCount = 1;
         finding.since = since;

@@ -16,7 +16,7 @@ public:
 
     TestLanguage(const QString& code, Length length) : m_length(length) {
         if (!m_catalog.load(QStringLiteral(":/i18n/swimscope_%1.qm").arg(code))) {
-            qFatal("the texts of %s are missing", qPrintable(code));
+            qFatal("Cannot load the translations for %s", qPrintable(code));
         }
     }
     bool isEmpty() const override { return false; }

@@ -14,7 +14,7 @@ class ConfirmDialogTest : public QObject {
 
 private Q_SLOTS:
     void enterCancelsByDefault() {
-        ConfirmDialog dialog({"Delete", "Delete it?", "For ever.", "Delete", {}});
+        ConfirmDialog dialog({"Delete", "Delete it?", "This cannot be undone.", "Delete", {}});
         dialog.show();
         QTest::keyClick(&dialog, Qt::Key_Return);
         QCOMPARE(dialog.result(), int(QDialog::Rejected));
@@ -25,7 +25,7 @@ private Q_SLOTS:
     }
 
     void enterPressesTheFocusedButton() {
-        ConfirmDialog dialog({"Delete", "Delete it?", "For ever.", "Delete", {}});
+        ConfirmDialog dialog({"Delete", "Delete it?", "This cannot be undone.", "Delete", {}});
         dialog.show();
         QTest::keyClick(dialog.findChild<QPushButton*>("confirmDo"), Qt::Key_Return);
         QCOMPARE(dialog.result(), int(QDialog::Accepted));

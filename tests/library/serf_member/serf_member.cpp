@@ -4,7 +4,7 @@
 
 #include <swimscope/cluster.h>
 
-static swimscope::Cluster* running = nullptr;
+static swimscope::Cluster* activeCluster = nullptr;
 
 int main(int argc, char** argv) {
     if (argc != 4) {
@@ -17,7 +17,7 @@ int main(int argc, char** argv) {
     config.delegateVersion = 4;
     config.timing = swimscope::Timing::Local;
     config.onJoin = [](const swimscope::Member& member) {
-        std::cout << member.name << " is here" << std::endl;
+        std::cout << member.name << " joined" << std::endl;
     };
     config.onNotice = [](const std::string& notice) { std::cerr << notice << std::endl; };
     std::string error;
@@ -26,8 +26,8 @@ int main(int argc, char** argv) {
         std::cerr << error << "\n";
         return 1;
     }
-    running = cluster.get();
-    std::signal(SIGTERM, [](int) { running->stop(); });
+    activeCluster = cluster.get();
+    std::signal(SIGTERM, [](int) { activeCluster->stop(); });
     cluster->run();
     cluster->leave();
 }

@@ -29,19 +29,18 @@ bool isHung(const Reachability* reach) {
 
 Phrase describeDeadNode(const MemberStatus& status, const Reachability* reach, const Tally& tally) {
     if (isRefusing(reach)) {
-        return phrase("{0} is dead: nothing listens at {1} any more", status.name(),
+        return phrase("Node down: {0} (connection refused at {1})", status.name(),
                       reach->address.toString());
     }
     if (reach && reach->isFailing()) {
-        return phrase("{0} is dead, or cut off from the others and from here", status.name());
+        return phrase("Node down: {0} (or unreachable from its peers and this host)",
+                      status.name());
     }
     if (tally.listed() == 0) {
-        return phrase(
-            "{0} is dead for the others, which have forgotten its address: it could "
-            "not be asked itself",
-            status.name());
+        return phrase("Node down: {0} (reported by peers, address unknown, not verified)",
+                      status.name());
     }
-    return phrase("{0} is dead for all who could tell", status.name());
+    return phrase("Node down: {0} (reported by peers)", status.name());
 }
 
 /// Returns the product that the node runs. Falls back to a peer's product if the node is a
@@ -65,22 +64,23 @@ void addAdvice(const ClusterSnapshot& snapshot, const MemberStatus& status,
                      : std::string();
     if (!isProvenDead && isRefusing(reach)) {
         finding.advice(
-            phrase("Start {0} again, unless it is coming back just now: some list it as a "
-                   "member, so it is too early to remove it.",
+            phrase("Restart {0} unless it is already starting. Do not remove it yet, because some "
+                   "nodes still list it as alive or suspect.",
                    status.name()));
     } else if (!isProvenDead) {
         finding.advice(
-            phrase("Look whether the host of {0} runs and has its network; silence "
-                   "alone does not prove that it is gone.",
+            phrase("Check that the host of {0} is up and reachable. A missing response does not "
+                   "prove that the node is down.",
                    status.name()));
     } else if (command.empty()) {
         finding.advice(
-            phrase("Start {0} again; if it is gone for good, nothing needs to be "
-                   "done: the cluster forgets it by itself.",
+            phrase("Restart {0}. If it is permanently gone, no action is needed because the "
+                   "cluster reaps it automatically.",
                    status.name()));
     } else {
         finding
-            .advice(phrase("Start {0} again; if it is gone for good: {1}", status.name(), command))
+            .advice(
+                phrase("Restart {0}. If it is permanently gone, run: {1}", status.name(), command))
             .markAsRemoval();
     }
 }
@@ -93,16 +93,16 @@ void noteStaleSelfEntry(const ClusterSnapshot& snapshot, const MemberStatus& sta
     FindingBuilder finding(CauseCode::StaleSelfEntry, Severity::Info, node.name);
     finding.culprit(node.name)
         .since(entry.exitedAt)
-        .text(phrase("{0} is this computer's own former Swimscope, which ended while nobody "
-                     "could hear its goodbye",
-                     node.name))
-        .evidence(phrase("it was at {0}, and the others see it fail", node.address.toString()))
-        .advice(command.empty()
-                    ? phrase("Join once as {0}, and it says its goodbye; without that the "
-                             "cluster forgets it by itself.",
-                             node.name)
-                    : phrase("Join once as {0}, and it says its goodbye; or remove it: {1}",
-                             node.name, command));
+        .text(phrase("Stale entry from an earlier Swimscope session: {0}", node.name))
+        .evidence(phrase("The node ran on this host at {0} and exited when no peer could receive "
+                         "its leave message, so peers report it as failed",
+                         node.address.toString()))
+        .advice(command.empty() ? phrase("Join once as {0} so that the node can leave gracefully, "
+                                         "or wait for the cluster to reap the entry.",
+                                         node.name)
+                                : phrase("Join once as {0} so that the node can leave gracefully, "
+                                         "or remove the entry by running: {1}",
+                                         node.name, command));
     if (!command.empty()) {
         finding.markAsRemoval();
     }

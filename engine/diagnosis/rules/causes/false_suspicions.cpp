@@ -59,11 +59,11 @@ bool proposeMutualSuspicions(const RuleContext& context, Hypotheses& out) {
         return false;
     }
     FindingBuilder finding(CauseCode::LinkBroken, Severity::Critical, "cluster");
-    finding
-        .text(phrase("some members do not reach each other: they doubt one another in turn, and "
-                     "all of them answer us"))
-        .evidence(phrase("doubted of late: {0}", formatList(targets, 12)))
-        .advice(phrase("Measure the links: that shows who does not reach whom. Remove nobody."));
+    finding.text(phrase("Connectivity failure: some nodes cannot reach each other"))
+        .evidence(phrase(
+            "These nodes respond to Swimscope but are repeatedly suspected by their peers: {0}",
+            formatList(targets, 12)))
+        .advice(phrase("Measure connectivity to find the broken links. Do not remove any nodes."));
     // Mark all suspected nodes as culprits, so that this finding also explains the symptoms of each
     // of them.
     for (const std::string& target : targets) {
@@ -110,15 +110,16 @@ void proposeFalseSuspicions(const RuleContext& context, Hypotheses& out) {
                                                                           : Severity::Info;
         FindingBuilder finding(CauseCode::FalseSuspicions, severity, name);
         finding
-            .text(many ? phrase("{0} doubts members that live: {1} so far", name,
-                                counted(targets.size(), "{0} member", "{0} members"))
-                       : phrase("{0} doubts {1}, and that is wrong: it answers us", name,
+            .text(many ? phrase("False suspicions: {0} has suspected {1}", name,
+                                counted(targets.size(), "{0} live node", "{0} live nodes"))
+                       : phrase("False suspicion: {0} suspects {1} (still responding)", name,
                                 formatList(targets)))
-            .evidence(phrase("{0} of {1} began with it", suspecter.suspicionCount,
-                             counted(suspecter.totalCount, "{0} wrong doubt", "{0} wrong doubts")))
-            .evidence(phrase("it doubted {0}", formatList(targets, 12)))
-            .advice(phrase("Look at {0} itself: an overloaded processor, a full receive buffer "
-                           "or its own network make the others seem dead.",
+            .evidence(phrase(
+                "This node raised {0} of {1}", suspecter.suspicionCount,
+                counted(suspecter.totalCount, "{0} false suspicion", "{0} false suspicions")))
+            .evidence(phrase("Suspected nodes: {0}", formatList(targets, 12)))
+            .advice(phrase("Check {0} for CPU overload, a full receive buffer or network problems. "
+                           "Any of these can make it suspect healthy peers.",
                            name))
             .culprit(name)
             .nodes(targets);

@@ -77,15 +77,15 @@ void proposeSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory:
     });
     if (!balanced) {
         out.prove(makeDuplicateAddressFinding(record.address, names)
-                      .evidence(phrase("they answered there in turn"))
+                      .evidence(phrase("These nodes responded alternately at the same address"))
                       .build());
         return;
     }
     FindingBuilder finding(CauseCode::LoadBalancer, Severity::Info, address);
-    finding.text(phrase("{0} leads to another member each time: {1}", address, formatList(names)))
-        .evidence(phrase("they answered there in turn"))
-        .advice(phrase("It is a load balancer or a name for many: ask each member at its own "
-                       "address to be sure who speaks."));
+    finding.text(phrase("Load balancer: {0} routes to {1}", address, formatList(names)))
+        .evidence(phrase("These nodes responded alternately at the same address"))
+        .advice(phrase("Connect to each node at its own address to be sure which node responds. "
+                       "This address is a load balancer or a DNS name for several hosts."));
     for (const std::string& name : names) {
         finding.culprit(name);
     }
@@ -103,11 +103,10 @@ void proposeDuplicateNames(const RuleContext& context, Hypotheses& out) {
             addressTexts.push_back(address.toString());
         }
         FindingBuilder finding(CauseCode::DuplicateName, Severity::Warning, name);
-        finding
-            .text(phrase("{0} answers at {1}, and calls each its own address: these are several "
-                         "processes with one name",
-                         name, formatList(addressTexts)))
-            .advice(phrase("Give each of them a name of its own."))
+        finding.text(phrase("Duplicate node name: {0} at {1}", name, formatList(addressTexts)))
+            .evidence(phrase("A separate process responds with this name at each address and "
+                             "advertises that address"))
+            .advice(phrase("Set a unique node name for each process."))
             .culprit(name);
         out.note(finding.build());
     }
@@ -137,11 +136,11 @@ void proposeForwardedAddresses(const ClusterSnapshot& snapshot, std::set<base::E
         }
         const std::string address = reach.unadvertisedAddress->toString();
         FindingBuilder finding(CauseCode::LoadBalancer, Severity::Info, address);
-        finding
-            .text(phrase("{0} is a forward or a load balancer: {1} answers there, and says that "
-                         "it is at {2}",
-                         address, name, status->address().toString()))
-            .advice(phrase("Ask each member at its own address to be sure who speaks."))
+        finding.text(phrase("Port forward or load balancer: {0}", address))
+            .evidence(phrase("{0} responds at {1} but advertises {2}", name, address,
+                             status->address().toString()))
+            .advice(
+                phrase("Connect to each node at its own address to be sure which node responds."))
             .culprit(name);
         out.prove(finding.build());
     }
@@ -200,22 +199,24 @@ void proposeRenamed(const RuleContext& context, const base::Endpoint& address,
                            loop ? Severity::Critical : Severity::Info, address.toString());
     if (loop) {
         finding
-            .text(phrase("the process at {0} ends and starts again and again, under a new name "
-                         "each time",
-                         address.toString()))
-            .evidence(phrase("{0} were there and do not answer any more", formatList(departed, 8)))
-            .advice(phrase("Read the log of the process at {0}, and give it a lasting name.",
+            .text(
+                phrase("Crash loop: process at {0} (new name on each restart)", address.toString()))
+            .evidence(phrase("Earlier names at this address that no longer respond: {0}",
+                             formatList(departed, 8)))
+            .advice(phrase("Check the log of the process at {0}, and set a stable node name.",
                            address.toString()));
     } else if (now.empty()) {
         finding
-            .text(phrase("{0} stand at one address, {1}", formatList(departed), address.toString()))
-            .advice(phrase("One of them is probably the other's new name; who does not answer is "
-                           "forgotten by itself."));
+            .text(phrase("Shared address: {0} are listed at {1}", formatList(departed),
+                         address.toString()))
+            .advice(phrase("Wait for the cluster to reap the name that no longer responds. The "
+                           "node was probably renamed."));
     } else {
-        finding.text(phrase("{0} was started anew as {1}", formatList(departed), now))
-            .evidence(phrase("{0} answers at {1} now", now, address.toString()))
-            .advice(phrase("Nothing needs to be done: the cluster forgets the old name by "
-                           "itself."));
+        finding
+            .text(
+                phrase("Node restarted with a new name: {1} (was {0})", formatList(departed), now))
+            .evidence(phrase("{0} now responds at {1}", now, address.toString()))
+            .advice(phrase("No action is needed. The cluster reaps the old name automatically."));
     }
     if (!now.empty()) {
         finding.culprit(now);
@@ -377,11 +378,13 @@ bool proposeMerge(const ClusterSnapshot& snapshot, Hypotheses& out) {
         }
     }
     finding
-        .text(certain ? phrase("two clusters have become one: {0} and {1}", formatList(residents),
-                               formatList(names))
-                      : phrase("two clusters have probably become one: {0} and {1}",
-                               formatList(residents), formatList(names)))
-        .evidence(phrase("they met at {0}, where {1} was and {2} is now",
+        .text(certain
+                  ? phrase("Two clusters merged ({0} + {1} nodes)", residents.size(), names.size())
+                  : phrase("Two clusters probably merged ({0} + {1} nodes)", residents.size(),
+                           names.size()))
+        .evidence(phrase("Existing nodes: {0}", formatList(residents, 12)))
+        .evidence(phrase("New nodes: {0}", formatList(names, 12)))
+        .evidence(phrase("The address {0} belonged to {1} and is now used by {2}",
                          occupant->address().toString(), former->name(), occupant->name()))
         .advice(phrase("Check whether all these nodes belong in one cluster. If they do not, set "
                        "a separate label or gossip key for each cluster."))
@@ -456,11 +459,9 @@ void proposeLeftButRunning(const ClusterSnapshot& snapshot, Hypotheses& out) {
             continue;
         }
         FindingBuilder finding(CauseCode::LeftButRunning, Severity::Warning, status.name());
-        finding
-            .text(
-                phrase("{0} has left the cluster, and its process goes on running", status.name()))
-            .evidence(phrase("it answers us, and calls itself left"))
-            .advice(phrase("Let {0} join again, or end its process.", status.name()))
+        finding.text(phrase("Node left but is still running: {0}", status.name()))
+            .evidence(phrase("The node responds to Swimscope and reports its own state as left"))
+            .advice(phrase("Rejoin {0} to the cluster, or stop its process.", status.name()))
             .culprit(status.name())
             .since(since);
         out.prove(finding.build());
@@ -519,13 +520,10 @@ void proposeMassJoin(const ClusterSnapshot& snapshot, Hypotheses& out) {
         }
         const std::vector<std::string>& names = arrived.names;
         FindingBuilder finding(CauseCode::Merged, Severity::Info, names.front());
-        finding
-            .text(phrase(
-                "{0} members came at once: somebody started them, or two clusters have become one",
-                arrived.count))
-            .evidence(phrase("they are {0}", formatList(names, 12, arrived.count)))
-            .advice(phrase("If that was not meant, give each cluster a label or a key of its "
-                           "own."))
+        finding.text(phrase("{0} nodes joined at once (scale-up or cluster merge)", arrived.count))
+            .evidence(phrase("New nodes: {0}", formatList(names, 12, arrived.count)))
+            .advice(phrase("Check whether these joins were intended. If not, set a separate label "
+                           "or gossip key for each cluster."))
             .since(when)
             .nodes(names);
         out.prove(finding.build());
@@ -555,9 +553,8 @@ void proposeSimilarIdentities(const ClusterSnapshot& snapshot, Hypotheses& out) 
             continue;
         }
         FindingBuilder finding(CauseCode::SimilarNames, Severity::Warning, plain);
-        finding
-            .text(phrase("the names of {0} differ in case, blanks or invisible characters only",
-                         formatList(all)))
+        finding.text(phrase("Similar node names: {0}", formatList(all)))
+            .evidence(phrase("The names differ only in case, whitespace or invisible characters"))
             .advice(phrase("Check whether these are separate nodes. If they are, set distinct "
                            "names, because DNS and Consul ignore case."))
             .nodes(all);
@@ -576,8 +573,8 @@ void proposeSimilarIdentities(const ClusterSnapshot& snapshot, Hypotheses& out) 
             continue;
         }
         FindingBuilder finding(CauseCode::DuplicateId, Severity::Warning, id);
-        finding.text(phrase("{0} carry the same node ID", formatList(all)))
-            .evidence(phrase("the ID is {0}", base::truncateText(id, 80)))
+        finding.text(phrase("Duplicate node ID: {0}", formatList(all)))
+            .evidence(phrase("Node ID: {0}", base::truncateText(id, 80)))
             .advice(phrase("Check whether these are separate agents that were started from a "
                            "copied image or data directory. A renamed agent also keeps its ID. "
                            "Do not delete the ID of a server: it is the server's Raft identity."))

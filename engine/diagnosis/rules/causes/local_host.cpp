@@ -31,12 +31,11 @@ void proposeLocalFirewall(const ClusterSnapshot& snapshot, Hypotheses& out) {
         return;
     }
     FindingBuilder finding(CauseCode::LocalFirewall, Severity::Critical, "");
-    finding
-        .text(phrase("this computer's own firewall does not let us reach {0}", formatList(names)))
-        .evidence(phrase("the system refused to send: {0}",
+    finding.text(phrase("Firewall on this host blocks traffic to {0}", formatList(names)))
+        .evidence(phrase("The operating system rejected outbound traffic: {0}",
                          snapshot.reachability().find(names.front())->failureReason))
-        .advice(phrase("Allow outgoing TCP and UDP to the gossip port in this computer's "
-                       "firewall; the cluster is not to blame."))
+        .advice(phrase("Allow outbound TCP and UDP to the gossip port in the firewall on this "
+                       "host. This is not a problem in the cluster."))
         .nodes(names);
     out.prove(finding.build());
 }
@@ -52,11 +51,11 @@ void proposeKeyChange(const ClusterSnapshot& snapshot, Hypotheses& out) {
         return;
     }
     FindingBuilder finding(CauseCode::WrongKey, Severity::Critical, "");
-    finding.text(phrase("members answer, and none of our keys opens what they say"))
-        .evidence(counted(names.size(), "{0} member answers with another key",
-                          "{0} members answer with another key"))
-        .advice(phrase("The cluster's key has changed: enter the one in use. What is shown is as "
-                       "old as the last answer that we could read."))
+    finding.text(phrase("Wrong gossip key: cannot decrypt responses from the cluster"))
+        .evidence(counted(names.size(), "{0} node responds with an unknown key",
+                          "{0} nodes respond with an unknown key"))
+        .advice(phrase("Enter the current gossip key, because the cluster's key has changed. The "
+                       "data shown is from the last response that could be decrypted."))
         .nodes(names);
     out.prove(finding.build());
 }
@@ -84,12 +83,12 @@ void proposeConnectionLost(const ClusterSnapshot& snapshot, Hypotheses& out) {
     }
     FindingBuilder finding(CauseCode::ConnectionLost, Severity::Critical, "");
     finding
-        .text(noNetwork ? phrase("this computer has no network: nobody can be asked")
-                        : phrase("nobody answers us any more: this computer is probably cut off"))
-        .evidence(counted(silent.size(), "{0} member was asked, and none answered",
-                          "{0} members were asked, and none answered"))
-        .advice(phrase("Look at this computer's own network, VPN and firewall first; what is "
-                       "shown is as old as the last answer."))
+        .text(noNetwork ? phrase("Connection lost: this host has no network")
+                        : phrase("Connection lost: this host is probably cut off from the cluster"))
+        .evidence(counted(silent.size(), "Polled {0} node with no response",
+                          "Polled {0} nodes with no response"))
+        .advice(phrase("Check the network, VPN and firewall of this host first. The data shown is "
+                       "from the last response."))
         .nodes(silent);
     if (last != base::Instant{}) {
         finding.since(last);
@@ -118,13 +117,14 @@ void proposeLocalUdpBlocked(const RuleContext& context, Hypotheses& out) {
     }
     const std::vector<std::string> names = findTcpOnlyNodes(context);
     FindingBuilder finding(CauseCode::UdpBlocked, Severity::Warning, "");
-    finding
-        .text(phrase("members answer over TCP, and no ping passes between them and this "
-                     "computer: UDP is closed between us and the cluster"))
-        .advice(phrase("Open UDP for the gossip port between here and the members, both ways."))
+    finding.text(phrase("UDP blocked between this host and the cluster"))
+        .evidence(
+            phrase("Nodes respond over TCP, but UDP pings between them and this host are lost"))
+        .advice(phrase(
+            "Allow UDP on the gossip port between this host and the cluster, in both directions."))
         .nodes(names);
     if (!names.empty()) {
-        finding.evidence(phrase("no ping of ours is answered by {0}", formatList(names)));
+        finding.evidence(phrase("UDP pings to {0} get no response", formatList(names)));
     }
     names.empty() ? out.note(finding.build()) : out.prove(finding.build());
 }

@@ -66,7 +66,8 @@ Phrase formatGroupView(const RuleContext& context, std::size_t group) {
         }
     }
     const auto& members = partitions.groups()[group];
-    return plural(members.size(), "{0} says of the others: {1}", "{0} say of the others: {1}",
+    return plural(members.size(), "{0} reports the nodes outside its group as {1}",
+                  "{0} report the nodes outside their group as {1}",
                   formatList(snapshot.responderNames(members), 8), counter.text());
 }
 
@@ -119,8 +120,8 @@ bool hasKeyOrAddressFault(const RuleContext& context, std::size_t member) {
 void proposeSeparateClusters(const ClusterSnapshot& snapshot, const Groups& groups,
                              Hypotheses& out) {
     FindingBuilder finding(CauseCode::Partition, Severity::Info, "cluster");
-    finding.text(phrase("these are {0} clusters that know nothing of each other", groups.size()))
-        .advice(phrase("Look at each of them by itself."));
+    finding.text(phrase("Separate clusters: {0} clusters with no nodes in common", groups.size()))
+        .advice(phrase("Connect to each cluster separately."));
     for (const auto& group : groups) {
         finding.evidence(formatList(snapshot.responderNames(group), 12))
             .nodes(snapshot.responderNames(group));
@@ -160,13 +161,15 @@ bool proposeProvenPartition(const RuleContext& context, Hypotheses& out) {
     for (const auto& group : groups) {
         named.push_back(snapshot.responderNames(group));
     }
-    finding.text(
-        isSingleNode
-            ? phrase("{0} is cut off: it and the {1} do not hold each other alive, "
-                     "though all of them answer us",
-                     isolatedName,
-                     counted(groups[0].size(), "{0} other observer", "{0} other observers"))
-            : formatPartition(named));
+    finding.text(isSingleNode
+                     ? phrase("Node isolated: {0} (cut off from {1})", isolatedName,
+                              counted(groups[0].size(), "{0} other node", "{0} other nodes"))
+                     : formatPartition(named));
+    if (isSingleNode) {
+        finding.evidence(phrase(
+            "{0} and its peers all respond to Swimscope but do not report each other as alive",
+            isolatedName));
+    }
     for (auto group = named.rbegin(); group != named.rend(); ++group) {
         finding.nodes(*group);
     }
@@ -232,20 +235,19 @@ void proposeIsolatedNodes(const RuleContext& context, Hypotheses& out) {
         const std::string& name = names.front();
         FindingBuilder finding(CauseCode::Isolated, Severity::Critical, name);
         finding
-            .text(phrase("{0} is cut off from the others: it runs and answers us, and {1} of {2} "
-                         "do not hold it alive",
-                         name, of.all() - of.alive, of.all()))
-            .advice(phrase("Look at the network between {0} and the others, UDP first; it runs, "
-                           "so do not remove it.",
+            .text(phrase("Node isolated: {0} (not reported as alive by {1} of {2} nodes)", name,
+                         of.all() - of.alive, of.all()))
+            .evidence(phrase("{0} is running and responds to Swimscope", name))
+            .advice(phrase("Check the network between {0} and its peers, starting with UDP. Do not "
+                           "remove the node, because it is still running.",
                            name))
             .culprit(name);
         out.propose(finding.build());
     } else if (!names.empty()) {
         FindingBuilder finding = makePartitionFinding(CauseCode::Partition, "cluster");
         finding
-            .text(phrase("the cluster is falling apart: {0} answer us, and most others doubt "
-                         "them",
-                         formatList(names, 6)))
+            .text(phrase("Network partition forming: most nodes suspect {0}", formatList(names, 6)))
+            .evidence(phrase("The suspected nodes still respond to Swimscope"))
             .nodes(names);
         out.propose(finding.build());
     }
@@ -296,18 +298,20 @@ void proposeOneSidedPartition(const RuleContext& context, Hypotheses& out) {
     }
     FindingBuilder finding = makePartitionFinding(CauseCode::Partition, "cluster");
     finding
-        .text(allPolled ? phrase("{0} are gone together: they are cut off from the others and from "
-                                 "here, or dead",
+        .text(allPolled ? phrase("Partition or outage: {0} became unreachable together",
                                  formatList(departed, 6))
-                        : phrase("{0} are gone together: they are cut off from the others, or dead",
+                        : phrase("Partition or outage: {0} were marked dead together",
                                  formatList(departed, 6)))
-        .evidence(allPolled ? phrase("none of their hosts says that its port is closed")
-                  : withoutAddress == 0
-                      ? phrase("they were not asked themselves: a sweep does that")
-                      : phrase("where they are is not known to us, so they were not asked: "
-                               "agents may remember it"))
-        .advice(phrase("Look whether they run: if not, start them again; if they do, find what "
-                       "cuts the network between them and the others."))
+        .evidence(
+            allPolled ? phrase("These nodes are unreachable from their peers and from this host, "
+                               "and none of their hosts refused the connection")
+            : withoutAddress == 0
+                ? phrase(
+                      "These nodes have not been polled directly (poll the cluster to check them)")
+                : phrase("These nodes were not polled because their addresses are unknown (agents "
+                         "may still have the last addresses)"))
+        .advice(phrase("Check whether these nodes are running. If not, restart them. If they are, "
+                       "check routing and firewalls between them and the rest of the cluster."))
         .nodes(departed);
     out.propose(finding.build());
 }

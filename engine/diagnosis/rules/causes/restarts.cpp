@@ -103,15 +103,15 @@ FindingBuilder makeRestartFinding(const Restarts& restarts) {
     FindingBuilder finding(CauseCode::Restarting,
                            restarts.slow ? Severity::Warning : Severity::Info, "");
     if (restarts.down.empty()) {
-        finding.advice(phrase("Nothing needs to be done."));
+        finding.advice(phrase("No action is needed."));
     } else if (restarts.restarted.empty() || !restarts.isRolling) {
         finding.advice(
-            phrase("If nobody restarts it, look at its host and its log now: unless it is back "
-                   "within seconds, it is reported as dead."));
+            phrase("Check the node's host and log now, unless this is a planned restart. The node "
+                   "will be reported as dead if it does not return within seconds."));
     } else {
         finding.advice(
-            phrase("Unless somebody restarts {0} now, look at its host and its log; whoever "
-                   "stays away twice as long as those before is reported as dead.",
+            phrase("Check the host and log of {0}, unless this is a planned restart. A node is "
+                   "reported as dead if it stays down twice as long as the earlier restarts took.",
                    formatList(restarts.down)));
     }
     for (const std::string& name : restarts.down) {
@@ -161,8 +161,8 @@ void proposeRollingRestart(const RuleContext& context, Hypotheses& out) {
         snapshot.now() <= restarts.lastReturnAt + kRestartReportTime) {
         FindingBuilder finding = makeRestartFinding(restarts);
         finding
-            .text(plural(restarts.restarted.size(), "{0} member was restarted: {1}",
-                         "{0} members were restarted: {1}", restarts.restarted.size(),
+            .text(plural(restarts.restarted.size(), "{0} node restarted: {1}",
+                         "{0} nodes restarted: {1}", restarts.restarted.size(),
                          formatList(restarts.restarted)))
             .nodes(next);
         // A node that has just gone down may have no symptoms yet, but the completed restarts must
@@ -173,11 +173,11 @@ void proposeRollingRestart(const RuleContext& context, Hypotheses& out) {
         return;
     }
     FindingBuilder finding = makeRestartFinding(restarts);
-    finding.text(restarts.restarted.empty() || !restarts.isRolling
-                     ? phrase("{0} went away a moment ago: it died, or is being restarted",
-                              formatList(restarts.down))
-                     : phrase("members are restarted in turn; back so far: {0}, still away: {1}",
-                              restarts.restarted.size(), formatList(restarts.down)));
+    finding.text(
+        restarts.restarted.empty() || !restarts.isRolling
+            ? phrase("{0} stopped responding (crash or restart)", formatList(restarts.down))
+            : phrase("Rolling restart: {0} completed, waiting for {1}", restarts.restarted.size(),
+                     formatList(restarts.down)));
     std::vector<std::string> explained = restarts.down;
     explained.insert(explained.end(), restarts.recentlyRestarted.begin(),
                      restarts.recentlyRestarted.end());
@@ -201,10 +201,10 @@ void proposeCrashLoops(const RuleContext& context, Hypotheses& out) {
             continue;
         }
         FindingBuilder finding(CauseCode::CrashLoop, Severity::Critical, status.name());
-        finding.text(phrase("{0} ends and starts again and again", status.name()))
-            .evidence(phrase("its port was closed and open again {0} times in ten minutes",
+        finding.text(phrase("Crash loop: {0}", status.name()))
+            .evidence(phrase("The node's port closed and reopened {0} times in 10 minutes",
                              static_cast<std::uint64_t>(recentCount)))
-            .advice(phrase("Read the log of {0} from before it ended.", status.name()))
+            .advice(phrase("Check the log of {0} for errors before each exit.", status.name()))
             .culprit(status.name())
             .sinceEarliest(status.history()->absences.front().from);
         out.prove(finding.build());
@@ -245,15 +245,14 @@ void proposeFlapping(const RuleContext& context, Hypotheses& out) {
     const MemberStatus& status = snapshot.status(*worst);
     FindingBuilder finding(CauseCode::Flapping, Severity::Critical, status.name());
     finding
-        .text(phrase("{0} is dead and alive in turn for the others: it is doubted again and "
-                     "again, and refutes each time",
-                     status.name()))
-        .advice(phrase("Measure the links of {0}: packets to it or from it are lost, or it is "
-                       "too busy to answer in time.",
+        .text(phrase("Node flapping: {0} (repeatedly suspected, refutes each time)", status.name()))
+        .advice(phrase("Measure connectivity for {0}. The node is losing packets or is too "
+                       "overloaded to respond in time.",
                        status.name()))
         .culprit(status.name());
     if (!status.suspectedBy().empty()) {
-        finding.evidence(phrase("the last doubts came from {0}", formatList(status.suspectedBy())));
+        finding.evidence(
+            phrase("Most recently suspected by {0}", formatList(status.suspectedBy())));
     }
     out.propose(finding.build(), flappingNodes);
 }

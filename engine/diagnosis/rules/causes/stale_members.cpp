@@ -59,48 +59,39 @@ Phrase formatMajorityState(const StaleEntry& stale, const ObserversByState& side
     const std::size_t dissenterCount = stale.dissenters.size();
     Phrase all = formatObserverCount(sides.all());
     if (sides.dead.size() >= sides.left.size() && sides.dead.size() >= sides.absent.size()) {
-        return phrase("{0} is held dead by {1} of {2}", stale.name, dissenterCount, all);
+        return phrase("{0} is marked dead by {1} of {2}", stale.name, dissenterCount, all);
     }
     return sides.left.size() >= sides.absent.size()
-               ? phrase("{0} has left for {1} of {2}", stale.name, dissenterCount, all)
-               : phrase("{0} is not listed any more by {1} of {2}", stale.name, dissenterCount,
-                        all);
-}
-
-Phrase formatStaleState(const StaleEntry& stale) {
-    const std::size_t newest = stale.newestReporter();
-    Phrase text = phrase("{0} still holds it alive at incarnation {1}",
-                         stale.snapshot.responderName(newest), stale.incarnation(newest));
-    std::vector<std::string> peers;
-    for (const std::size_t reporter : stale.reporters) {
-        if (reporter != newest) {
-            peers.push_back(stale.snapshot.responderName(reporter));
-        }
-    }
-    return peers.empty() ? text
-                         : plural(peers.size(), "{0}, and so does {1}", "{0}, and so do {1}", text,
-                                  formatList(peers));
+               ? phrase("{0} is marked as left by {1} of {2}", stale.name, dissenterCount, all)
+               : phrase("{0} is no longer listed by {1} of {2}", stale.name, dissenterCount, all);
 }
 
 Phrase formatRevivalRisk(const StaleEntry& stale) {
     const std::string nodeName = stale.snapshot.responderName(stale.newestReporter());
     if (!stale.deadIncarnation) {
-        return phrase("{0}'s next table exchange brings it back: nobody else remembers its death",
-                      nodeName);
+        return phrase(
+            "The next push/pull with {0} will revive the entry, because no other node still has a "
+            "record of the failure",
+            nodeName);
     }
     if (stale.wouldReturn()) {
-        return phrase("{0}'s next table exchange brings it back: its incarnation {1} beats {2}",
-                      nodeName, stale.incarnation(stale.newestReporter()), *stale.deadIncarnation);
+        return phrase(
+            "The next push/pull with {0} will revive the entry, because incarnation {1} is higher "
+            "than {2}",
+            nodeName, stale.incarnation(stale.newestReporter()), *stale.deadIncarnation);
     }
     return phrase(
-        "{0} cannot bring it back while the others remember its death at incarnation {1}, but can "
-        "once they have forgotten it",
+        "{0} can revive the entry only after the other nodes reap their dead entry (incarnation "
+        "{1})",
         nodeName, *stale.deadIncarnation);
 }
 
 Finding makeStaleAliveFinding(const StaleEntry& stale, const ObserversByState& sides) {
     FindingBuilder finding(CauseCode::StaleMember, Severity::Warning, stale.name);
-    finding.text(phrase("{0}; {1}", formatMajorityState(stale, sides), formatStaleState(stale)));
+    finding
+        .text(phrase("Stale entry: {0} is still listed as alive by {1}", stale.name,
+                     formatList(stale.snapshot.responderNames(stale.reporters))))
+        .evidence(formatMajorityState(stale, sides));
     for (const std::size_t reporter : stale.reporters) {
         const poller::ViewRow& row = *stale.snapshot.row(stale.member, reporter);
         finding.evidence(formatReport(stale.snapshot.responderName(reporter), row));
@@ -121,16 +112,16 @@ Finding makeUnreapedFinding(const ClusterSnapshot& snapshot, std::size_t member,
     const std::string_view name = snapshot.memberName(member);
     const std::vector<std::size_t> reporters = mergeSorted(sides.dead, sides.left);
     FindingBuilder finding(CauseCode::StaleMember, Severity::Info, name);
-    finding.text(plural(
-        reporters.size(), "{0} is forgotten by {1} of {2}; {3} still lists it as gone",
-        "{0} is forgotten by {1} of {2}; {3} still list it as gone", name, sides.absent.size(),
-        formatObserverCount(sides.all()), formatList(snapshot.responderNames(reporters))));
+    finding.text(phrase("Stale entry: {0} was reaped by {1} of {2} but not by {3}", name,
+                        sides.absent.size(), formatObserverCount(sides.all()),
+                        formatList(snapshot.responderNames(reporters))));
     for (const std::size_t reporter : reporters) {
         finding.evidence(
             formatReport(snapshot.responderName(reporter), *snapshot.row(member, reporter)));
     }
-    finding.evidence(phrase("a dead row is never believed by others, so nobody brings it back"))
-        .advice(phrase("Nothing needs to be done; a probe round that never ends would explain it."))
+    finding.evidence(phrase("Peers never adopt a dead entry, so this entry cannot spread"))
+        .advice(phrase(
+            "No action is needed. A probe round that never completes may be delaying the reaping."))
         .node(name)
         .nodes(snapshot.responderNames(reporters));
     return finding.build();
@@ -213,20 +204,19 @@ void proposeStaleIncarnation(const ClusterSnapshot& snapshot, std::size_t member
     const std::string_view name = snapshot.memberName(member);
     FindingBuilder finding(CauseCode::StaleIncarnation, Severity::Warning, name);
     finding
-        .text(plural(reporters.size(),
-                     "{0} is dead for {1} at incarnation {2} and lives at {3}: it never learnt of "
-                     "the accusation",
-                     "{0} is dead for {1} at incarnation {2} and lives at {3}: it never learnt of "
-                     "the accusation",
-                     name, formatList(snapshot.responderNames(reporters)), incarnation,
-                     sides.selfRow->incarnation))
+        .text(phrase("Stale incarnation: {0} is running but is marked dead by {1}", name,
+                     formatList(snapshot.responderNames(reporters))))
+        .evidence(phrase("The node is marked dead at incarnation {0} but is still at incarnation "
+                         "{1}, so it never received the suspicion",
+                         incarnation, sides.selfRow->incarnation))
         .advice(
             incarnation == swim::kMaxIncarnation
-                ? phrase("No refutation is possible: there is no higher incarnation. Restart {0} "
-                         "once the others have forgotten it, which takes about a minute.",
+                ? phrase("Restart {0} after its peers have reaped it, which takes about a minute. "
+                         "The node cannot refute because the incarnation is at its maximum.",
                          name)
-                : phrase("Let {0} join {1}: it then hears of its death and refutes it.", name,
-                         snapshot.responderName(reporters.front())))
+                : phrase(
+                      "Join {0} to {1}. The node will then receive its dead state and refute it.",
+                      name, snapshot.responderName(reporters.front())))
         .culprit(name)
         .nodes(snapshot.responderNames(reporters));
     out.propose(finding.build());
@@ -256,10 +246,11 @@ bool proposeReplacedHost(const ClusterSnapshot& snapshot, std::size_t member,
         snapshot.row(member, reporters.front())->identity->address().toString();
     FindingBuilder finding(CauseCode::DuplicateName, Severity::Warning, name);
     finding
-        .text(phrase("{0} runs at {1}, and {2} refuse it there: they still know its name at {3}, "
-                     "where it is dead",
-                     name, address.toString(), formatObserverCount(reporters.size()), before))
-        .advice(phrase("Wait: they forget the old address within a minute or so."))
+        .text(phrase("Name conflict: {0} is rejected at its new address {1}", name,
+                     address.toString()))
+        .evidence(phrase("The name is still listed as dead at {0} by {1}", before,
+                         formatObserverCount(reporters.size())))
+        .advice(phrase("Wait about a minute for the peers to reap the old entry."))
         .culprit(name)
         .nodes(snapshot.responderNames(reporters));
     out.propose(finding.build());

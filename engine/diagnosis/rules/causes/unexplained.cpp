@@ -24,17 +24,21 @@ Phrase adviceForUnreachable(const ClusterSnapshot& snapshot, const std::vector<S
         }
     }
     if (keys == symptoms.size()) {
-        return phrase("They answer with a key that we do not have: add the one that they use.");
+        return phrase(
+            "Add the gossip key that these nodes use. None of the configured keys decrypts their "
+            "responses.");
     }
     if (2 * ended > symptoms.size()) {
         return phrase(
-            "Where {0} of them answered before, the port refuses now: look whether their processes "
-            "still run, or a firewall rejects us. The others need a while to notice a death.",
+            "Check whether the processes are still running or a firewall rejects this host. "
+            "Connections are now refused by {0} of these nodes, which responded earlier. Peers "
+            "need some time to detect a failure.",
             ended);
     }
     return phrase(
-        "What they say is not known, so nothing here speaks for them. If their addresses cannot be "
-        "reached from here, ask from a host of the cluster or through a port-forward to each.");
+        "Check whether these addresses are reachable from this host. If not, run Swimscope on a "
+        "cluster host or use a port forward to each node. The results do not include the member "
+        "views of these nodes.");
 }
 
 /// Builds one finding for all unreachable nodes. Through a port forward, nearly every node is
@@ -46,8 +50,8 @@ Finding reportUnreachable(const ClusterSnapshot& snapshot, const std::vector<Sym
         names.push_back(symptom.node);
     }
     FindingBuilder finding(CauseCode::Unreachable, Severity::Warning, "");
-    finding.text(phrase("{0} could not be read: {1}",
-                        counted(names.size(), "{0} member", "{0} members"), formatList(names)));
+    finding.text(phrase("Cannot poll {0}: {1}", counted(names.size(), "{0} node", "{0} nodes"),
+                        formatList(names)));
     for (const Symptom& symptom : symptoms) {
         finding.culprit(symptom.node).evidence(symptom.text).sinceEarliest(symptom.since);
     }
@@ -62,25 +66,27 @@ Phrase adviceFor(const ClusterSnapshot& snapshot, const Symptom& symptom) {
     const bool isRunning = last && *last > symptom.since && !reach->isFailing();
     switch (symptom.kind) {
         case SymptomKind::ReportedSuspect:
-            return isRunning ? phrase(
-                                   "It runs and answers us: look at the network between it and "
-                                   "its accusers, UDP first.")
-                             : phrase(
-                                   "Look whether {0} runs and is not overloaded; unless it "
-                                   "refutes, it is declared dead within seconds.",
-                                   symptom.node);
+            return isRunning
+                       ? phrase(
+                             "Check the network between the node and the peers that suspect it, "
+                             "starting with UDP. The node is running and responds to Swimscope.")
+                       : phrase(
+                             "Check that {0} is running and not overloaded. It will be declared "
+                             "dead within seconds unless it refutes the suspicion.",
+                             symptom.node);
         case SymptomKind::Missing:
             return phrase(
-                "Table exchanges with anybody who lists {0} repair this, unless they "
-                "fail or an allow list refuses its address.",
+                "Wait for a push/pull with a node that lists {0}. If the entry stays missing, "
+                "check for failing push/pull syncs or an allowlist that rejects its address.",
                 symptom.node);
         case SymptomKind::PingLoss:
         case SymptomKind::NoAck:
-            return phrase("Look at the network between here and {0}, UDP first.", symptom.node);
+            return phrase("Check the network between this host and {0}, starting with UDP.",
+                          symptom.node);
         default:
             return phrase(
-                "Read the tables again to see who believes it, and look whether {0} "
-                "runs.",
+                "Check that {0} is running, and poll the cluster again to see which nodes report "
+                "this state.",
                 symptom.node);
     }
 }
@@ -105,9 +111,10 @@ void reportIncompleteLists(std::vector<Symptom>& symptoms, std::vector<Finding>&
             finding.node(symptom.node).evidence(symptom.text).sinceEarliest(symptom.since);
         }
         finding
-            .text(phrase("{0} does not list {1}, whom the others hold alive", nodeName,
+            .text(phrase("Incomplete member list: {0} does not list {1}", nodeName,
                          formatList(names)))
-            .advice(phrase("Let {0} join again, and look whether table exchanges with it fail.",
+            .advice(phrase("Rejoin {0} to the cluster, and check whether its push/pull syncs fail. "
+                           "Other nodes report the missing nodes as alive.",
                            nodeName));
         out.push_back(finding.build());
         std::erase_if(symptoms, [&nodeName = nodeName](const Symptom& symptom) {

@@ -22,10 +22,8 @@ bool acceptsWithoutReply(const Reachability& reach) {
 void proposeUdpOnly(std::string_view name, const Reachability& reach, Hypotheses& out) {
     if (acceptsWithoutReply(reach)) {
         FindingBuilder finding(CauseCode::FdExhaustion, Severity::Warning, name);
-        finding
-            .text(phrase("{0} lives and takes no streams: it has probably no file handles left",
-                         name))
-            .evidence(phrase("it answers pings, and says nothing to whoever connects"))
+        finding.text(phrase("TCP unresponsive: {0} is probably out of file descriptors", name))
+            .evidence(phrase("The node responds to UDP pings but sends no data on TCP connections"))
             .advice(phrase(
                 "Check the open files of {0} and their limit (ls /proc/PID/fd, /proc/PID/limits). "
                 "If the limit is reached, look for a leak or raise the limit.",
@@ -39,12 +37,10 @@ void proposeUdpOnly(std::string_view name, const Reachability& reach, Hypotheses
         return;
     }
     FindingBuilder finding(CauseCode::TcpBlocked, Severity::Warning, name);
-    finding
-        .text(phrase("{0} is pinged, but no table passes: TCP to {1} is blocked", name,
-                     reach.address.toString()))
-        .evidence(phrase("it answers pings by UDP"))
-        .advice(phrase("Open TCP for the gossip port of {0}: without it nobody exchanges tables "
-                       "with it, and what gossip misses is never repaired.",
+    finding.text(phrase("TCP blocked: {0} ({1})", name, reach.address.toString()))
+        .evidence(phrase("The node responds to UDP pings, but TCP connections to it fail"))
+        .advice(phrase("Allow TCP on the gossip port of {0}. Without TCP, peers cannot push/pull "
+                       "with the node, so missed gossip is never repaired.",
                        name))
         .culprit(name);
     out.propose(finding.build());
@@ -53,12 +49,12 @@ void proposeUdpOnly(std::string_view name, const Reachability& reach, Hypotheses
 /// Reports a node whose TCP works while some of its UDP packets are lost.
 void proposePacketLoss(std::string_view name, const Reachability& reach, Hypotheses& out) {
     FindingBuilder finding(CauseCode::PacketLoss, Severity::Warning, name);
-    finding.text(phrase("datagrams to {0} or from it get lost, more than elsewhere", name))
+    finding.text(phrase("High UDP packet loss: {0}", name))
         .evidence(counted(static_cast<std::size_t>(std::popcount(reach.lostBits)),
-                          "{0} ping of ours was lost of late",
-                          "{0} pings of ours were lost of late"))
-        .advice(phrase("Look at the network card, the link and the load of {0}; others will "
-                       "suspect it now and then.",
+                          "{0} recent ping from this host was lost",
+                          "{0} recent pings from this host were lost"))
+        .advice(phrase("Check the network interface, link and load of {0}. Packet loss causes "
+                       "peers to suspect the node intermittently.",
                        name))
         .culprit(name);
     out.prove(finding.build());
@@ -67,9 +63,10 @@ void proposePacketLoss(std::string_view name, const Reachability& reach, Hypothe
 void proposeHung(const MemberStatus& status, const Reachability& reach, Hypotheses& out) {
     const std::string_view name = status.name();
     FindingBuilder finding(CauseCode::Hung, Severity::Critical, name);
-    finding.text(phrase("{0} hangs: its host accepts connections, and nothing in it answers", name))
-        .evidence(reach.consecutiveLosses > 0 ? phrase("neither a stream nor a ping is answered")
-                                              : phrase("its streams are accepted and stay silent"))
+    finding.text(phrase("Node unresponsive: {0} (accepts TCP connections, no response)", name))
+        .evidence(reach.consecutiveLosses > 0
+                      ? phrase("The node responds to neither TCP requests nor UDP pings")
+                      : phrase("TCP connections are accepted, but no data is received"))
         .advice(phrase(
             "Check whether the process of {0} is stopped, swapped out or blocked, or whether a "
             "proxy accepts its connections. Do not remove the node: it may still be running.",
@@ -80,8 +77,8 @@ void proposeHung(const MemberStatus& status, const Reachability& reach, Hypothes
 
 void proposeGossipStalled(std::string_view name, Hypotheses& out) {
     FindingBuilder finding(CauseCode::GossipStalled, Severity::Critical, name);
-    finding.text(phrase("{0} runs, but its gossip stands still: it never gives its table", name))
-        .evidence(phrase("it answers a ping by stream, and nothing else on a stream"))
+    finding.text(phrase("Gossip stalled: {0} (push/pull does not complete)", name))
+        .evidence(phrase("The node responds to TCP pings but not to other TCP requests"))
         .advice(phrase("Check the log and a thread dump of {0} for a blocked event handler or "
                        "delegate. A restart is needed only if the handler stays blocked.",
                        name))

@@ -26,12 +26,11 @@ void reportAddressConflict(std::string_view name, const std::vector<ReportedAddr
                            std::vector<Finding>& out) {
     FindingBuilder finding(CauseCode::DuplicateName, Severity::Warning, name);
     finding
-        .text(phrase("{0} is at {1} for {2}, but at {3} for {4}", name,
-                     addresses[0].address.toString(), addresses[0].formatSources(2),
-                     addresses[1].address.toString(), addresses[1].formatSources(2)))
+        .text(phrase("Address conflict: {0} is listed at {1} and {2}", name,
+                     addresses[0].address.toString(), addresses[1].address.toString()))
         .advice(
-            phrase("Two members share the name, or one moved and some have not forgotten its old "
-                   "place: give one of them another name if both run."))
+            phrase("Check whether a node is running at both addresses. If so, rename one of them. "
+                   "Otherwise, the node has moved and some peers still list its old address."))
         .node(name);
     for (const ReportedAddress& candidate : addresses) {
         finding
@@ -45,11 +44,11 @@ void reportAddressConflict(std::string_view name, const std::vector<ReportedAddr
 void reportAdvertiseMismatch(std::string_view name, const base::Endpoint& advertised,
                              const base::Endpoint& answers, std::vector<Finding>& out) {
     FindingBuilder finding(CauseCode::BehindNat, Severity::Warning, name);
-    finding
-        .text(phrase("{0} is at {1}, and says that it is at {2}", name, answers.toString(),
-                     advertised.toString()))
-        .advice(phrase("A translation of addresses is in the way, or the advertise address of "
-                       "{0} is wrong: whoever meets it anew looks for it at {1}.",
+    finding.text(phrase("NAT or wrong advertise address: {0}", name))
+        .evidence(phrase("{0} responds at {1} but advertises {2}", name, answers.toString(),
+                         advertised.toString()))
+        .advice(phrase("Check the advertise address of {0} and any NAT in front of it. New peers "
+                       "will try to reach the node at {1}.",
                        name, advertised.toString()))
         .culprit(name);
     out.push_back(finding.build());
@@ -59,15 +58,11 @@ void reportUndialable(std::string_view name, const base::Endpoint& address, bool
                       std::vector<Finding>& out) {
     FindingBuilder finding(CauseCode::BadAdvertiseAddress, Severity::Warning, name);
     finding
-        .text(loopback
-                  ? phrase("{0} tells everybody that it is at {1}, which is loopback: on another "
-                           "host that is somebody else",
-                           name, address.toString())
-                  : phrase("{0} tells everybody that it is at {1}, which is no address that "
-                           "anybody can dial",
-                           name, address.toString()))
-        .evidence(phrase("the others are at ordinary addresses"))
-        .advice(phrase("Set the advertise address of {0} to one that the others can dial.", name))
+        .text(loopback ? phrase("Loopback advertise address: {0} ({1})", name, address.toString())
+                       : phrase("Invalid advertise address: {0} ({1})", name, address.toString()))
+        .evidence(phrase("Other nodes use routable addresses and cannot reach this address"))
+        .advice(phrase("Set the advertise address of {0} to an address that its peers can reach.",
+                       name))
         .node(name);
     out.push_back(finding.build());
 }
@@ -129,24 +124,25 @@ void AddressFindings::findSourceMismatches(const ClusterSnapshot& snapshot,
                 continue;
             }
             FindingBuilder finding(CauseCode::AnotherName, Severity::Warning, node + "|name");
-            finding.text(phrase("at the address of {0} answers {1}", node, probeSource.name))
-                .evidence(phrase("a ping came from {0} in the name of {1}",
+            finding
+                .text(phrase("Unexpected node: {1} responds at the address of {0}", node,
+                             probeSource.name))
+                .evidence(phrase("A ping from {0} had the sender name {1}",
                                  probeSource.source.toString(), probeSource.name))
-                .advice(phrase("The address was taken over, or is advertised by mistake: look at "
-                               "the advertise addresses of both."))
+                .advice(phrase("Check the advertise addresses of both nodes. The address was "
+                               "reassigned or is advertised by mistake."))
                 .node(node)
                 .node(probeSource.name);
             out.push_back(finding.build());
             continue;
         }
         FindingBuilder finding(CauseCode::BehindNat, Severity::Warning, node);
-        finding
-            .text(phrase("packets of {0} come from {1}, though it says that it is at {2}", node,
-                         probeSource.source.toString(), probeSource.claimed.toString()))
-            .evidence(phrase("{0} pings in a row said so", probeSource.mismatches))
-            .advice(phrase(
-                "A translation of addresses is in the way, or its advertise address is wrong; "
-                "the others answer to the address that it says."))
+        finding.text(phrase("NAT or wrong advertise address: {0}", node))
+            .evidence(phrase("{0} consecutive pings came from {1}, but the node advertises {2}",
+                             probeSource.mismatches, probeSource.source.toString(),
+                             probeSource.claimed.toString()))
+            .advice(phrase("Check the node's advertise address and any NAT in front of it. Peers "
+                           "send their responses to the advertised address."))
             .node(node);
         out.push_back(finding.build());
     }
@@ -188,7 +184,7 @@ void AddressFindings::findAddressConflict(const ClusterSnapshot& snapshot, std::
         }
         reportAddressConflict(
             name,
-            {{address, {}, phrase("the tables")},
+            {{address, {}, phrase("member lists")},
              {alive->second.address, {}, phrase("gossip from {0}", alive->second.sender)}},
             out);
     }

@@ -108,15 +108,14 @@ void StaleLeaveIntents::find(const ClusterSnapshot& snapshot, std::vector<Findin
             snapshot.view(*snapshot.findResponder(agents.front())).address.toString());
         FindingBuilder finding(CauseCode::StaleLeaveIntent, Severity::Warning, member);
         finding
-            .text(
-                plural(agents.size(),
-                       "{0} holds an old order that {1} should leave, and calls it leaving though "
-                       "it lives",
-                       "{0} hold an old order that {1} should leave, and call it leaving though it "
-                       "lives",
-                       formatList(agents), member))
-            .evidence(phrase("their status time of {0} is later than its own", member))
-            .advice(phrase("Let {0} join again: {1}", member, command))
+            .text(plural(agents.size(), "Stale leave intent: {0} lists running node {1} as leaving",
+                         "Stale leave intent: {0} list running node {1} as leaving",
+                         formatList(agents), member))
+            .evidence(
+                phrase("These agents store a later Lamport time for {0} than the node itself does",
+                       member))
+            .advice(
+                phrase("Rejoin the cluster by running this command on {0}: {1}", member, command))
             .culprit(member)
             .nodes(agents);
         out.push_back(finding.build());

@@ -219,10 +219,13 @@ bool LinkFindings::findPartition(const ClusterSnapshot& snapshot, std::vector<Fi
     }
     FindingBuilder finding(CauseCode::Partition, Severity::Critical, "cluster");
     finding.text(formatPartition(groups))
-        .evidence(phrase("every pair was asked, and no ping passes from one group to another"))
-        .evidence(phrase("whoever reaches several groups carries their gossip across, so that "
-                         "they doubt each other by turns"))
-        .advice(phrase("Find what cuts the network between them."));
+        .evidence(phrase("All pairs were probed, and every ping between the groups failed"))
+        .evidence(phrase("A node that reaches several groups relays gossip between them, which "
+                         "causes repeated mutual suspicions"))
+        .advice(phrase("Check routing and firewalls between the groups."));
+    for (std::size_t i = 0; i < groups.size(); ++i) {
+        finding.evidence(phrase("Group {0}: {1}", i + 1, formatList(groups[i], 12)));
+    }
     for (auto group = groups.rbegin(); group != groups.rend(); ++group) {
         finding.nodes(*group);
     }
@@ -233,11 +236,11 @@ bool LinkFindings::findPartition(const ClusterSnapshot& snapshot, std::vector<Fi
 void LinkFindings::reportPacketLoss(const std::string& name, std::size_t partners,
                                     std::vector<Finding>& out) const {
     FindingBuilder finding(CauseCode::PacketLoss, Severity::Warning, name);
-    finding.text(phrase("datagrams to {0} or from it get lost, more than elsewhere", name))
-        .evidence(
-            phrase("pings between it and {0} others fail, and those to more others pass", partners))
-        .advice(phrase("Look at the network card, the link and the load of {0}; others will "
-                       "suspect it now and then.",
+    finding.text(phrase("High UDP packet loss: {0}", name))
+        .evidence(phrase("Pings between this node and {0} peers fail, while its other links work",
+                         partners))
+        .advice(phrase("Check the network interface, link and load of {0}. Packet loss causes "
+                       "peers to suspect the node intermittently.",
                        name))
         .culprit(name);
     out.push_back(finding.build());
@@ -320,20 +323,20 @@ Finding LinkFindings::makeIsolationFinding(const ClusterSnapshot& snapshot, std:
     const std::string& name = m_names[id];
     const Reachability* reach = snapshot.reachability().find(name);
     const bool isSilentHelper = m_silentHelpers.contains(id);
-    const Phrase members = counted(peerCount, "{0} member", "{0} members");
+    const Phrase members = counted(peerCount, "{0} node", "{0} nodes");
     if (isSilentHelper && reach && reach->fetchedAt && !reach->isFailing() &&
         !(reach->udpAckAt >= since)) {
         return makeUdpBlockedFinding(name)
-            .evidence(phrase("no ping of {0} reaches {1}", members, name))
+            .evidence(phrase("Pings from {0} do not reach {1}", members, name))
             .build();
     }
     return FindingBuilder(CauseCode::Isolated, Severity::Critical, name)
         .text(isSilentHelper
-                  ? phrase("no ping of {0} reaches {1}", members, name)
-                  : phrase("{0} reaches none of {1}, and none of them reaches it", name, members))
+                  ? phrase("Node isolated: {0} (unreachable from {1})", name, members)
+                  : phrase("Node isolated: {0} (no connectivity to or from {1})", name, members))
         .node(name)
-        .evidence(phrase("every pair was asked, and no answer came"))
-        .advice(phrase("Look at the network of {0}, UDP first.", name))
+        .evidence(phrase("Every indirect probe between this node and its peers failed"))
+        .advice(phrase("Check the network of {0}, starting with UDP.", name))
         .build();
 }
 
@@ -401,7 +404,7 @@ FindingBuilder LinkFindings::makeLinkFinding(CauseCode kind, const Link& link,
     finding.node(m_names[link.from])
         .node(m_names[link.to])
         .since(link.firstFailure)
-        .evidence(link.hasSucceeded ? phrase("{0}; it could before", formatProbeFailure(link))
+        .evidence(link.hasSucceeded ? phrase("{0} (succeeded earlier)", formatProbeFailure(link))
                                     : formatProbeFailure(link));
     return finding;
 }
@@ -410,22 +413,20 @@ Phrase LinkFindings::formatProbeFailure(const Link& link) const {
     const std::string& from = m_names[link.from];
     const std::string& to = m_names[link.to];
     return link.failures > 1
-               ? phrase("{0} was asked to ping {1} and got no answer, {2} rounds in a row", from,
-                        to, link.failures)
-               : phrase("{0} was asked to ping {1} and got no answer", from, to);
+               ? phrase("Indirect probe from {0} to {1} failed in {2} consecutive rounds", from, to,
+                        link.failures)
+               : phrase("Indirect probe from {0} to {1} failed", from, to);
 }
 
 void LinkFindings::reportOneWay(const Link& cut, std::vector<Finding>& out) const {
     const std::string& from = m_names[cut.from];
     const std::string& to = m_names[cut.to];
     FindingBuilder finding = makeLinkFinding(CauseCode::LinkOneWay, cut, from + ">" + to);
-    finding
-        .text(phrase("packets of {0} do not arrive at {1}; packets of {1} arrive at {0}", from, to))
-        .evidence(
-            phrase("each direction was tried alone; neither gets an answer, because an answer "
-                   "takes both"))
-        .advice(phrase("Look for a firewall or route on the way from {0} to {1}: members with "
-                       "one-way links accuse each other by turns.",
+    finding.text(phrase("One-way link: packets from {0} to {1} are dropped", from, to))
+        .evidence(phrase("One-way tests show that the reverse direction works, but pings fail from "
+                         "both ends because an ack needs both directions"))
+        .advice(phrase("Check firewalls and routing from {0} to {1}. Nodes with a one-way link "
+                       "repeatedly suspect each other.",
                        from, to));
     out.push_back(finding.build());
 }
@@ -434,10 +435,10 @@ void LinkFindings::reportAsymmetric(const Link& bad, std::vector<Finding>& out) 
     const std::string& from = m_names[bad.from];
     const std::string& to = m_names[bad.to];
     FindingBuilder finding = makeLinkFinding(CauseCode::LinkOneWay, bad, from + ">" + to);
-    finding.text(phrase("{0} cannot reach {1}, {1} reaches {0}", from, to))
-        .evidence(phrase("{0} was asked to ping {1}, and got an answer", to, from))
-        .advice(phrase("Look for a firewall between them that lets in only answers: what {0} "
-                       "begins is dropped, what {1} begins passes.",
+    finding.text(phrase("Asymmetric link: {0} cannot reach {1}, but {1} can reach {0}", from, to))
+        .evidence(phrase("Indirect probe from {0} to {1} succeeded", to, from))
+        .advice(phrase("Check for a stateful firewall that drops traffic initiated by {0} but "
+                       "allows traffic initiated by {1}.",
                        from, to));
     out.push_back(finding.build());
 }
@@ -449,10 +450,10 @@ void LinkFindings::reportBroken(const Link& bad, const Link* back,
     const std::string& to = m_names[bad.to];
     FindingBuilder finding = makeLinkFinding(CauseCode::LinkBroken, bad, pairKey(from, to));
     finding
-        .text(back ? phrase("{0} and {1} do not reach each other", from, to)
-                   : phrase("{0} cannot reach {1}; the way back is not measured yet", from, to))
-        .advice(phrase("Look for a firewall or route between {0} and {1}; others carry their "
-                       "news, but each probe takes the long way.",
+        .text(back ? phrase("Link down: {0} and {1} cannot reach each other", from, to)
+                   : phrase("Link down: {0} cannot reach {1} (reverse not measured yet)", from, to))
+        .advice(phrase("Check firewalls and routing between {0} and {1}. Other nodes relay their "
+                       "gossip, but every probe between them has to be indirect.",
                        from, to));
     if (back) {
         finding.evidence(formatProbeFailure(*back));

@@ -59,19 +59,17 @@ void findMetadataDifference(const ClusterSnapshot& snapshot, std::size_t member,
         return a.reporters.size() < b.reporters.size();
     });
     FindingBuilder finding(CauseCode::MetadataDiffers, Severity::Warning, name);
-    finding.text(plural(variants[0].reporters.size(),
-                        "{0} holds other metadata of {1} than {2}, both at incarnation {3}",
-                        "{0} hold other metadata of {1} than {2}, both at incarnation {3}",
-                        formatList(variants[0].reporters), name,
-                        formatList(variants.back().reporters, 2), newest));
+    finding.text(
+        phrase("Metadata mismatch: nodes disagree about {0} at incarnation {1}", name, newest));
     for (const Variant& variant : variants) {
         finding
             .evidence(phrase("{0}: {1}", formatList(variant.reporters),
                              formatMetadata(variant.row->identity->meta())))
             .nodes(variant.reporters);
     }
-    finding.advice(
-        phrase("Change a tag of {0} or restart it: its next incarnation replaces both.", name));
+    finding.advice(phrase(
+        "Change a tag on {0} or restart it. The new incarnation replaces the conflicting metadata.",
+        name));
     out.push_back(finding.node(name).build());
 }
 

@@ -36,10 +36,10 @@ void findMergedProducts(const ClusterSnapshot& snapshot, std::vector<Finding>& o
         }
         FindingBuilder finding(CauseCode::Merged, Severity::Critical, product);
         finding
-            .text(plural(nodeNames.size(), "{0} runs {1} among {2}: two clusters have merged",
-                         "{0} run {1} among {2}: two clusters have merged", formatList(nodeNames),
+            .text(plural(nodeNames.size(), "Two clusters merged: {0} runs {1} among {2}",
+                         "Two clusters merged: {0} run {1} among {2}", formatList(nodeNames),
                          product,
-                         plural(typical->second.size(), "{0} {1} member", "{0} {1} members",
+                         plural(typical->second.size(), "{0} {1} node", "{0} {1} nodes",
                                 typical->second.size(), typical->first)))
             .evidence(formatLabeledNames(base::verbatim(product), nodeNames))
             .evidence(formatLabeledNames(base::verbatim(typical->first), typical->second))

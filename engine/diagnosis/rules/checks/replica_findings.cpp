@@ -45,12 +45,12 @@ Phrase formatSilence(const apps::AlertmanagerSilence& silence) {
     const std::string id = silence.id.substr(0, 8);
     return silence.organization.empty()
                ? phrase("silence {0} ({1})", id, base::truncateText(text, 80))
-               : phrase("silence {0} of organisation {1} ({2})", id, silence.organization,
+               : phrase("silence {0} in organization {1} ({2})", id, silence.organization,
                         base::truncateText(text, 80));
 }
 
 Phrase formatNotification(const apps::AlertmanagerNotification& entry) {
-    return phrase("notification of {0} to {1}/{2}", base::truncateText(entry.groupKey, 80),
+    return phrase("notification for {0} to {1}/{2}", base::truncateText(entry.groupKey, 80),
                   entry.receiver, entry.integration);
 }
 
@@ -61,8 +61,8 @@ struct ReplicaGroup {
 
     Phrase format() const {
         return organizations.contains("")
-                   ? phrase("{0}: Prometheus' Alertmanager", formatList(names, 16))
-                   : phrase("{0}: Grafana's organisation {1}", formatList(names, 16),
+                   ? phrase("{0}: Prometheus Alertmanager", formatList(names, 16))
+                   : phrase("{0}: Grafana organization {1}", formatList(names, 16),
                             formatList({organizations.begin(), organizations.end()}, 16));
     }
 };
@@ -152,20 +152,20 @@ std::optional<ReplicaFindings::WallTime> ReplicaFindings::toWallTime(base::Insta
 
 void ReplicaFindings::find(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const {
     findDisjointReplicas(snapshot, out);
-    findRecords(snapshot,
-                {&Replica::silences, CauseCode::StateDiverged,
-                 base::Template<2>("{0} silences are missing at {1}, and other replicas have them"),
-                 base::Template<0>(
-                     "Set the silence again where it is right; replicas that miss records are "
-                     "probably not reached by gossip or dropped a large message.")},
-                out);
     findRecords(
         snapshot,
-        {&Replica::notifications, CauseCode::StateDiverged,
-         base::Template<2>("{0} notifications are missing at {1}, and other replicas have them"),
-         base::Template<0>("Expect the same notification twice; look whether gossip "
-                           "reaches the replica.")},
+        {&Replica::silences, CauseCode::StateDiverged,
+         base::Template<2>("Replica state diverged: {0} silences missing on {1}"),
+         base::Template<0>(
+             "Set the silence again on a replica that has the correct version. Replicas with "
+             "missing records probably do not receive gossip or dropped a large message.")},
         out);
+    findRecords(snapshot,
+                {&Replica::notifications, CauseCode::StateDiverged,
+                 base::Template<2>("Replica state diverged: {0} notifications missing on {1}"),
+                 base::Template<0>("Check that the replica receives gossip. Expect duplicate "
+                                   "notifications until it does.")},
+                out);
 }
 
 /// Reports groups of replicas that gossip with each other but have no organization in common.
@@ -194,15 +194,14 @@ void ReplicaFindings::findDisjointReplicas(const ClusterSnapshot& snapshot,
     std::sort(groups.begin(), groups.end(), [](const ReplicaGroup& a, const ReplicaGroup& b) {
         return a.names.size() > b.names.size();
     });
-    FindingBuilder finding(CauseCode::Merged, Severity::Warning, "organisations");
-    finding
-        .text(phrase("on one side {0}, on the other {1}: they gossip with each other and share "
-                     "nothing, for their silences and notifications are of different "
-                     "organisations",
-                     formatList(groups[0].names), formatList(groups[1].names)))
-        .advice(phrase("Expect every notification from each of them. Replicas that should act as "
-                       "one need the same organisations, and Grafana's never share with "
-                       "Prometheus' Alertmanagers: give each kind a cluster of its own."));
+    FindingBuilder finding(CauseCode::Merged, Severity::Warning, "organizations");
+    finding.text(phrase("Alertmanager replicas share no state (different organizations)"))
+        .evidence(phrase("The replicas gossip with each other, but their silences and "
+                         "notifications belong to different organizations"))
+        .advice(phrase(
+            "Configure the same organizations on replicas that should work together. Run Grafana "
+            "and Prometheus Alertmanagers in separate clusters, because they never share state. "
+            "Until then, each group sends its own copy of every notification."));
     for (const ReplicaGroup& group : groups) {
         finding.evidence(group.format()).nodes(group.names);
     }
@@ -322,27 +321,25 @@ Phrase ReplicaFindings::formatVariant(const ClusterSnapshot& snapshot, const Kin
     }
     const auto wallNow = toWallTime(snapshot.now());
     if (!record->second.endsAt || !wallNow) {
-        return record->second.endsAt ? phrase("there, until {0}", formatTime(record->second.endsAt))
-                                     : phrase("there");
+        return record->second.endsAt
+                   ? phrase("present, ends at {0}", formatTime(record->second.endsAt))
+                   : phrase("present");
     }
     return *record->second.endsAt > *wallNow
                ? phrase("active until {0}", formatTime(record->second.endsAt))
-               : phrase("expired since {0}", formatTime(record->second.endsAt));
+               : phrase("expired at {0}", formatTime(record->second.endsAt));
 }
 
 void ReplicaFindings::reportRecord(const ClusterSnapshot& snapshot, const Kind& kind,
                                    const RecordVariants& variants,
                                    std::vector<Finding>& out) const {
     FindingBuilder finding(kind.finding, Severity::Warning, variants.id);
-    Phrase text;
     for (const auto& [variant, reporters] : variants.reporters) {
         const Phrase message = formatVariant(snapshot, kind, variants, reporters);
-        text = text.empty() ? phrase("{0} is {1} at {2}", variants.record->description, message,
-                                     formatList(reporters))
-                            : phrase("{0}, {1} at {2}", text, message, formatList(reporters));
         finding.evidence(phrase("{0}: {1}", formatList(reporters, 16), message)).nodes(reporters);
     }
-    finding.text(std::move(text)).advice(phrase(kind.advice));
+    finding.text(phrase("Replica state diverged: {0}", variants.record->description))
+        .advice(phrase(kind.advice));
     out.push_back(finding.build());
 }
 

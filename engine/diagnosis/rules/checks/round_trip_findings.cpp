@@ -45,8 +45,8 @@ std::string unorderedPairKey(const std::string& a, const std::string& b) {
 }
 
 Phrase formatSampleCount(std::uint32_t samples) {
-    return counted(std::min(samples, 2 * kSamples), "the quickest of the last {0} measurement",
-                   "the quickest of the last {0} measurements");
+    return counted(std::min(samples, 2 * kSamples), "RTT is based on {0} measurement",
+                   "RTT is the minimum of the last {0} measurements");
 }
 
 }  // namespace
@@ -193,15 +193,16 @@ void RoundTripFindings::reportSlowLink(const Link& link, base::Duration typical,
     const std::string& to = *link.to;
     FindingBuilder finding(CauseCode::SlowLink, Severity::Warning, unorderedPairKey(from, to));
     finding
-        .text(phrase("between {0} and {1} a round trip takes {2}, where {3} is usual for the "
-                     "slower of the two",
-                     from, to, formatDuration(link.rtt->value()), formatDuration(typical)))
+        .text(phrase("Slow link between {0} and {1}: RTT {2}, expected {3}", from, to,
+                     formatDuration(link.rtt->value()), formatDuration(typical)))
         .evidence(formatSampleCount(link.rtt->samples))
-        .advice(phrase("Look at the path between the two: a detour, a full link or a bad cable."))
+        .advice(phrase("Check the path between these nodes for suboptimal routing, a saturated "
+                       "link or a faulty cable."))
         .node(from)
         .node(to);
     if (const auto estimate = estimateRtt(from, to)) {
-        finding.evidence(phrase("Serf's coordinates promise {0}", formatDuration(*estimate)));
+        finding.evidence(
+            phrase("RTT estimated from Serf coordinates: {0}", formatDuration(*estimate)));
     }
     out.push_back(finding.build());
 }
@@ -219,11 +220,11 @@ void RoundTripFindings::reportEstimateMismatch(const Link& link, base::Duration 
     }
     FindingBuilder finding(CauseCode::SlowLink, Severity::Info, unorderedPairKey(from, to));
     finding
-        .text(phrase("between {0} and {1} a round trip takes {2}, where Serf's coordinates promise "
-                     "{3}",
-                     from, to, formatDuration(link.rtt->value()), formatDuration(estimate)))
+        .text(phrase("Inaccurate Serf coordinates: {0} to {1} (RTT {2}, estimated {3})", from, to,
+                     formatDuration(link.rtt->value()), formatDuration(estimate)))
         .evidence(formatSampleCount(link.rtt->samples))
-        .advice(phrase("Do not trust rtt between these two; what sorts by it chooses wrongly."))
+        .advice(phrase("Do not rely on the estimated RTT between these nodes. Sorting by network "
+                       "distance gives wrong results for them."))
         .node(from)
         .node(to);
     out.push_back(finding.build());
@@ -255,13 +256,12 @@ void RoundTripFindings::findSlowMembers(const MedianRtts& typical,
         if (value > slow) {
             FindingBuilder finding(CauseCode::SlowLink, Severity::Warning, name);
             finding
-                .text(phrase("every round trip of {0} takes about {1}, the others' about {2}", name,
+                .text(phrase("High latency: {0} (RTT {1}, cluster median {2})", name,
                              formatDuration(value), formatDuration(group)))
-                .evidence(
-                    phrase("the median of its links, each by the quickest of several measurements"))
-                .advice(phrase(
-                    "It is far away or busy: compare its probe timeout with this, and look at "
-                    "its load."))
+                .evidence(phrase("RTT is the median over the node's links, using the minimum of "
+                                 "several measurements per link"))
+                .advice(phrase("Check the node's load, and compare its probe timeout with this "
+                               "RTT. The node is either distant or overloaded."))
                 .node(name);
             out.push_back(finding.build());
         }
@@ -287,14 +287,12 @@ std::set<std::string> RoundTripFindings::findSlowPings(std::vector<Finding>& out
         }
         FindingBuilder finding(CauseCode::SlowLink, Severity::Warning, name);
         finding
-            .text(phrase("{0} answers our pings in {1}, the others in about {2}", name,
+            .text(phrase("High latency from this host: {0} (RTT {1}, median {2})", name,
                          formatDuration(pings.value()), formatDuration(group)))
-            .evidence(counted(std::min(pings.samples, 2 * kSamples),
-                              "the quickest of the last {0} ping",
-                              "the quickest of the last {0} pings"))
-            .advice(phrase(
-                "It is far away or busy: measure the links to see whether the others find it "
-                "slow too."))
+            .evidence(counted(std::min(pings.samples, 2 * kSamples), "RTT is based on {0} ping",
+                              "RTT is the minimum of the last {0} pings"))
+            .advice(phrase("Measure connectivity to check whether peers also see high latency. The "
+                           "node is either distant or overloaded."))
             .node(name);
         out.push_back(finding.build());
         slow.insert(name);

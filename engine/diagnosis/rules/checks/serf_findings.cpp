@@ -107,14 +107,9 @@ void SerfFindings::findLaggingClocks(const ClusterSnapshot& snapshot,
         base::Template<3> lags;
     };
     constexpr Kind kClockKinds[kClocks] = {
-        {"member",
-         base::Template<3>(
-             "{0}'s member clock is {1} behind what {2} had before: it misses joins and leaves")},
-        {"event",
-         base::Template<3>(
-             "{0}'s event clock is {1} behind what {2} had before: it misses user events")},
-        {"query", base::Template<3>(
-                      "{0}'s query clock is {1} behind what {2} had before: it misses queries")}};
+        {"member", base::Template<3>("Missed joins and leaves: {0} (member clock {1} behind {2})")},
+        {"event", base::Template<3>("Missed user events: {0} (event clock {1} behind {2})")},
+        {"query", base::Template<3>("Missed queries: {0} (query clock {1} behind {2})")}};
     // Also compare with the agents' current clock values. If no agent is still at a recorded peak,
     // that peak dates from before a cluster restart.
     std::array<std::uint64_t, kClocks> newest{};
@@ -141,11 +136,11 @@ void SerfFindings::findLaggingClocks(const ClusterSnapshot& snapshot,
                                    name + "|" + kind.name);
             finding.text(phrase(kind.lags, name, lag.ticks, lag.leader))
                 .evidence(
-                    phrase("its clock is at {0}, and it was as far behind in the answer before",
+                    phrase("The agent's Lamport clock is at {0} and lagged in the last two polls",
                            agent.lags[clockIndex].clock))
-                .advice(phrase("Look whether gossip reaches {0}; table exchanges alone bring it "
-                               "up to date only now and then.",
-                               name))
+                .advice(phrase(
+                    "Check that {0} receives gossip. Push/pull alone updates it only occasionally.",
+                    name))
                 .node(name);
             out.push_back(finding.build());
         }
@@ -196,19 +191,18 @@ void SerfFindings::findUnreaped(const ClusterSnapshot& snapshot, std::size_t mem
     const std::vector<std::string> reporters = snapshot.responderNames(sides.dead);
     FindingBuilder finding(CauseCode::StaleMember, Severity::Info, node);
     finding.text(plural(reporters.size(),
-                        "{0} was made to leave; {1} still has it in the table as dead",
-                        "{0} was made to leave; {1} still have it in the table as dead", node,
+                        "Stale entry: {0} was forced to leave, but {1} lists it as dead",
+                        "Stale entry: {0} was forced to leave, but {1} list it as dead", node,
                         formatList(reporters)));
     for (const std::size_t reporter : sides.dead) {
         finding.evidence(
             formatReport(snapshot.responderName(reporter), *snapshot.row(member, reporter)));
     }
     finding
-        .evidence(
-            formatLabeledNames(phrase("left"), agentsListingLeft(snapshot, std::string(node))))
-        .evidence(phrase("nobody holds it alive, so nobody brings it back"))
-        .advice(phrase(
-            "Nothing needs to be done: the dead are forgotten after half a minute to a minute."))
+        .evidence(formatLabeledNames(phrase("Listed as left by"),
+                                     agentsListingLeft(snapshot, std::string(node))))
+        .evidence(phrase("No node lists the entry as alive, so it cannot be revived"))
+        .advice(phrase("No action is needed. Dead entries are reaped after 30 to 60 seconds."))
         .node(node)
         .nodes(reporters);
     out.push_back(finding.build());
@@ -239,13 +233,14 @@ void SerfFindings::findStaleFailed(const ClusterSnapshot& snapshot, const std::s
     }
     FindingBuilder finding(CauseCode::StaleMember, Severity::Warning, node);
     finding
-        .text(plural(reporters.size(), "{0} has left for {1}; {2} still lists it as failed",
-                     "{0} has left for {1}; {2} still list it as failed", node,
-                     counted(departed.size(), "{0} agent", "{0} agents"), formatList(reporters)))
-        .evidence(formatLabeledNames(phrase("left"), departed))
+        .text(plural(reporters.size(),
+                     "Stale entry: {0} has left, but {1} still lists it as failed",
+                     "Stale entry: {0} has left, but {1} still list it as failed", node,
+                     formatList(reporters)))
+        .evidence(formatLabeledNames(phrase("Listed as left by"), departed))
         .evidence(plural(reporters.size(),
-                         "failed: {0}, which goes on trying to reach it and would take it back",
-                         "failed: {0}, which go on trying to reach it and would take it back",
+                         "{0} keeps trying to reconnect to the node and would readmit it",
+                         "{0} keep trying to reconnect to the node and would readmit it",
                          formatList(reporters, 16)))
         .advice(
             phrase("Check that {0} is permanently gone. If it is, run force-leave for it on {1}.",

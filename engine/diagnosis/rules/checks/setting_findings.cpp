@@ -70,14 +70,14 @@ std::optional<Majority> findMajority(
 
 Phrase formatVersions(base::BytesView vsn) {
     if (vsn.size() < 6) {
-        return phrase("no versions");
+        return phrase("No protocol versions advertised");
     }
-    return phrase("protocol {0} (takes {1} to {2}), delegate {3} (takes {4} to {5})", vsn[2],
-                  vsn[0], vsn[1], vsn[5], vsn[3], vsn[4]);
+    return phrase("Protocol {0} (supports {1} to {2}), delegate protocol {3} (supports {4} to {5})",
+                  vsn[2], vsn[0], vsn[1], vsn[5], vsn[3], vsn[4]);
 }
 
 Phrase formatPeerCount(std::size_t count) {
-    return counted(count, "{0} other member", "{0} other members");
+    return counted(count, "{0} other node", "{0} other nodes");
 }
 
 /// Returns true if `other` uses the same versions as `typical` and accepts at least the same
@@ -220,14 +220,15 @@ void SettingFindings::checkTiming(const ClusterSnapshot& snapshot,
         for (const std::string& name : names) {
             FindingBuilder finding(CauseCode::SettingDiffers, Severity::Warning, "timing|" + name);
             finding
-                .text(phrase("{0} waits {1} for an answer to its probes, which is {2} timing; {3} "
-                             "have {4} timing",
-                             name, formatDuration(*probeTimeout(name)), profile,
+                .text(phrase("Timing mismatch: {0} uses {1} timing, {2} use {3}", name, profile,
                              formatPeerCount(majority->size), majority->value))
+                .evidence(
+                    phrase("Probe timeout of {0}: {1}", name, formatDuration(*probeTimeout(name))))
                 .evidence(counted(m_timings.find(name)->second.nacks,
-                                  "read off the nacks of borrowed pings, {0} time",
-                                  "read off the nacks of borrowed pings, {0} times"))
-                .advice(phrase("Give all members one profile: mixed timing makes members flap."))
+                                  "Estimated from {0} indirect probe nack",
+                                  "Estimated from {0} indirect probe nacks"))
+                .advice(phrase(
+                    "Set the same timing preset on all nodes. Mixed timing causes flapping."))
                 .node(name);
             out.push_back(finding.build());
         }
@@ -272,14 +273,13 @@ void SettingFindings::checkProbeRate(const ClusterSnapshot& snapshot, std::vecto
         }
         FindingBuilder finding(CauseCode::SettingDiffers, Severity::Warning, "rate|" + name);
         finding
-            .text(phrase("{0} probes every {1}, the others about every {2}", name,
+            .text(phrase("Low probe rate: {0} probes every {1} (cluster median {2})", name,
                          formatDuration(base::Duration(
                              static_cast<std::int64_t>(1e9 / std::max(all->perSecond(), 0.001)))),
                          formatDuration(base::Duration(static_cast<std::int64_t>(1e9 / *middle)))))
-            .evidence(phrase("read off the numbers of its pings"))
-            .advice(
-                phrase("Either its probe interval is another, or its health is poor and it slows "
-                       "down: look at its load and its timing."))
+            .evidence(phrase("Estimated from the sequence numbers of the node's pings"))
+            .advice(phrase("Check the node's load and timing settings. Either its probe interval "
+                           "differs, or a poor health score is slowing its probes."))
             .node(name);
         out.push_back(finding.build());
     }
@@ -300,13 +300,11 @@ void SettingFindings::checkEncryption(const ClusterSnapshot& snapshot,
     }
     FindingBuilder finding(CauseCode::PartlyEncrypted, Severity::Warning, "encryption");
     finding
-        .text(plural(names.size(), "{0} answers in the clear, {1}", "{0} answer in the clear, {1}",
-                     formatList(names),
-                     counted(encrypting.size(), "{0} other member answers encrypted",
-                             "{0} other members answer encrypted")))
-        .evidence(formatLabeledNames(phrase("in the clear"), names))
-        .evidence(formatLabeledNames(phrase("encrypted"), encrypting))
-        .advice(phrase("Give all members the key, and switch verification on when all have it."))
+        .text(plural(names.size(), "Encryption partly enabled: {0} responds in plaintext",
+                     "Encryption partly enabled: {0} respond in plaintext", formatList(names)))
+        .evidence(formatLabeledNames(phrase("Plaintext"), names))
+        .evidence(formatLabeledNames(phrase("Encrypted"), encrypting))
+        .advice(phrase("Install the gossip key on all nodes, then enable gossip verification."))
         .nodes(names);
     out.push_back(finding.build());
 }
@@ -326,11 +324,10 @@ void SettingFindings::checkKeys(const ClusterSnapshot& snapshot, std::vector<Fin
         const auto& [key, responders] = *byKey.begin();
         out.push_back(
             FindingBuilder(CauseCode::KeyOrder, Severity::Info, "key")
-                .text(plural(withFirst.size(),
-                             "{0} encrypts with the first of our keys, and {1} with number {2}",
-                             "{0} encrypt with the first of our keys, and {1} with number {2}",
+                .text(phrase("Key order mismatch: key 1 is used by {0}, key {2} by {1}",
                              formatList(withFirst), formatPeerCount(responders.size()), key + 1))
-                .advice(phrase("Put that key first, before the others drop the first one."))
+                .advice(phrase("Move the cluster's primary key to the top of the key list before "
+                               "the other nodes remove key 1."))
                 .nodes(withFirst)
                 .build());
     }
@@ -364,26 +361,24 @@ void SettingFindings::checkKeys(const ClusterSnapshot& snapshot, std::vector<Fin
         const Phrase majorityText = formatPeerCount(byKey[typical].size());
         finding
             .text(typical == 0 && byKey[typical].size() > behind.size()
-                      ? plural(behind.size(),
-                               "{0} still encrypts with the old key, {1} with the new one",
-                               "{0} still encrypt with the old key, {1} with the new one",
+                      ? phrase("Key rotation incomplete: old key on {0}, new key on {1}",
                                formatList(behind), majorityText)
-                      : plural(behind.size(), "{0} writes with another key than {1}",
-                               "{0} write with another key than {1}", formatList(behind),
-                               majorityText))
-            .advice(phrase("Finish the change of keys, if one is under way."));
+                      : plural(behind.size(),
+                               "Key mismatch: {0} uses a different primary key than {1}",
+                               "Key mismatch: {0} use a different primary key than {1}",
+                               formatList(behind), majorityText))
+            .advice(phrase("Complete the key rotation if one is in progress."));
     } else {
         finding
-            .text(plural(isolated.size(),
-                         "{0} has not learnt the key with which the others write, and reads nobody",
-                         "{0} have not learnt the key with which the others write, and read nobody",
-                         formatList(isolated)))
-            .advice(phrase("Install the key of the others on {0}; the process runs, so do not "
-                           "remove it.",
+            .text(plural(
+                isolated.size(), "Key mismatch: {0} cannot decrypt messages from its peers",
+                "Key mismatch: {0} cannot decrypt messages from their peers", formatList(isolated)))
+            .advice(phrase("Install the cluster's primary key on {0}. Do not remove the node, "
+                           "because it is still running.",
                            formatList(isolated)));
     }
     for (const auto& [key, responders] : byKey) {
-        finding.evidence(phrase("our key number {0} opens what {1} sent", key + 1,
+        finding.evidence(phrase("Configured key {0} decrypts responses from {1}", key + 1,
                                 formatList(snapshot.responderNames(responders), 12)));
     }
     for (const std::string& name : isolated.empty() ? behind : isolated) {
@@ -427,11 +422,13 @@ void SettingFindings::checkVersions(const ClusterSnapshot& snapshot,
         FindingBuilder finding(CauseCode::VersionDiffers, Severity::Info,
                                "versions|" + message.english());
         finding
-            .text(plural(names.size(), "{0} speaks {1}; {2} speak {3}",
-                         "{0} speak {1}; {2} speak {3}", formatList(names), message,
-                         formatPeerCount(typical->size()), formatVersions(ordinary)))
+            .text(plural(names.size(), "Protocol version mismatch: {0} differs from {1}",
+                         "Protocol version mismatch: {0} differ from {1}", formatList(names),
+                         formatPeerCount(typical->size())))
             .evidence(formatLabeledNames(message, names))
-            .advice(phrase("Finish the upgrade, if one is under way."))
+            .evidence(
+                phrase("{0}: {1}", formatVersions(ordinary), formatPeerCount(typical->size())))
+            .advice(phrase("Complete the upgrade if one is in progress."))
             .nodes(names);
         out.push_back(finding.build());
     }

@@ -23,10 +23,11 @@ struct Kind {
     base::Template<2> some;
 };
 constexpr Kind kKinds[] = {
-    {"protocol", 0, base::Template<0>("no protocol version fits all"),
-     base::Template<2>("only protocol {0} to {1} fits all")},
-    {"delegate protocol", 3, base::Template<0>("no delegate protocol version fits all"),
-     base::Template<2>("only delegate protocol {0} to {1} fits all")}};
+    {"protocol", 0, base::Template<0>("No protocol version is supported by all nodes"),
+     base::Template<2>("Only protocol versions {0} to {1} are supported by all nodes")},
+    {"delegate protocol", 3,
+     base::Template<0>("No delegate protocol version is supported by all nodes"),
+     base::Template<2>("Only delegate protocol versions {0} to {1} are supported by all nodes")}};
 
 struct NodeVersions {
     std::string_view name;
@@ -65,10 +66,11 @@ Range commonRange(const std::vector<NodeVersions>& all, const Kind& kind) {
 
 Phrase formatVersionRange(const NodeVersions& node, const Kind& kind) {
     if (!node.complete) {
-        return phrase("{0} announces no versions, which counts as speaking 0", node.name);
+        return phrase("{0} advertises no versions, which counts as version 0", node.name);
     }
-    return phrase("{0} speaks {1} and takes {2} to {3}", node.name, node.versions[kind.offset + 2],
-                  node.versions[kind.offset], node.versions[kind.offset + 1]);
+    return phrase("{0} uses version {1} and supports {2} to {3}", node.name,
+                  node.versions[kind.offset + 2], node.versions[kind.offset],
+                  node.versions[kind.offset + 1]);
 }
 
 bool contains(const Range& range, std::uint8_t version) {
@@ -166,19 +168,21 @@ std::vector<std::string> reportConflict(const std::vector<NodeVersions>& all, co
     Phrase bounds = range.lowest > range.highest ? phrase(kind.none)
                                                  : phrase(kind.some, range.lowest, range.highest);
     FindingBuilder finding(CauseCode::VersionDiffers, Severity::Critical, kind.name);
-    finding.text(phrase("table exchanges are refused: {0}, and {1}", bounds,
-                        culprits.size() == 1 ? formatVersionRange(*culprits[0], kind)
-                        : narrowed           ? phrase("{0} narrow the range", formatList(names))
-                                             : phrase("{0} speak another", formatList(names))));
+    finding
+        .text(phrase("Push/pull rejected: incompatible protocol version on {0}", formatList(names)))
+        .evidence(std::move(bounds));
     for (const NodeVersions* node : culprits) {
         Phrase line = formatVersionRange(*node, kind);
-        finding.evidence(node->alive ? line : phrase("{0} (not alive: it counts)", line));
+        finding.evidence(
+            node->alive ? line
+                        : phrase("{0} (not alive, but still included in the version check)", line));
     }
     for (const NodeVersions* node : narrowed ? incompatible : narrowing) {
         finding.evidence(formatVersionRange(*node, kind));
     }
     finding
-        .advice(phrase("Upgrade or reconfigure {0}; a dead one blocks until it is forgotten.",
+        .advice(phrase("Upgrade or reconfigure {0}. An incompatible dead node blocks push/pull "
+                       "until it is reaped.",
                        formatList(names)))
         .nodes(names);
     out.push_back(finding.build());

@@ -116,10 +116,10 @@ double paintKeyLegend(QPainter& painter, const MapScene& scene, const QPointF& c
         top += h + 4;
     };
     if (detail != BadgeDetail::None) {
-        line(/*isPrimary=*/true, MapText::tr("reads and writes with key n"));
+        line(/*isPrimary=*/true, MapText::tr("primary key n"));
     }
     if (detail == BadgeDetail::All) {
-        line(/*isPrimary=*/false, MapText::tr("only reads with key n"));
+        line(/*isPrimary=*/false, MapText::tr("key n (decrypt only)"));
     }
     return top;
 }

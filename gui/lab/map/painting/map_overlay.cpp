@@ -160,7 +160,7 @@ void paintCorners(QPainter& painter, const MapScene& scene, std::size_t omittedM
     const QRectF foot(kCornerMargin, scene.size.height() - 34, scene.size.width() - 32, 26);
     if (omittedMessages > 0) {
         painter.drawText(foot, Qt::AlignRight | Qt::AlignBottom,
-                         MapText::tr("%1 more messages under way")
+                         MapText::tr("%1 more messages in flight")
                              .arg(QLocale().toString(static_cast<qlonglong>(omittedMessages))));
     }
     if (!note.isEmpty()) {

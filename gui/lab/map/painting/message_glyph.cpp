@@ -136,7 +136,7 @@ QString messageStyleName(MessageStyle style) {
         case MessageStyle::Count:
             break;
     }
-    return MessageGlyphText::tr("sealed");
+    return MessageGlyphText::tr("encrypted");
 }
 
 QString messageKindLabel(sim::MessageKind kind) {
@@ -144,23 +144,23 @@ QString messageKindLabel(sim::MessageKind kind) {
         case sim::MessageKind::Ping:
             return MessageGlyphText::tr("Ping");
         case sim::MessageKind::IndirectPing:
-            return MessageGlyphText::tr("Request for an indirect ping");
+            return MessageGlyphText::tr("Indirect probe request");
         case sim::MessageKind::Ack:
             return MessageGlyphText::tr("Ack");
         case sim::MessageKind::Nack:
             return MessageGlyphText::tr("Nack");
         case sim::MessageKind::Suspect:
-            return MessageGlyphText::tr("Gossip: a suspicion");
+            return MessageGlyphText::tr("Gossip: suspect");
         case sim::MessageKind::Alive:
-            return MessageGlyphText::tr("Gossip: somebody lives");
+            return MessageGlyphText::tr("Gossip: alive");
         case sim::MessageKind::Dead:
-            return MessageGlyphText::tr("Gossip: a death");
+            return MessageGlyphText::tr("Gossip: dead");
         case sim::MessageKind::User:
             return MessageGlyphText::tr("User message");
         case sim::MessageKind::Gossip:
-            return MessageGlyphText::tr("Several messages in one");
+            return MessageGlyphText::tr("Compound message");
         case sim::MessageKind::Stream:
-            return MessageGlyphText::tr("Piece of a stream (push/pull)");
+            return MessageGlyphText::tr("TCP segment (push/pull)");
         case sim::MessageKind::Opaque:
             break;
     }

@@ -24,7 +24,7 @@ TEST(SerfAddressLookup, QueryIsNotBroadcast) {
     EXPECT_EQ(query->name, "_serf_conflict");
     EXPECT_EQ(base::asText(query->payload), "node-b");
     EXPECT_EQ(query->ltime, 12u);
-    EXPECT_EQ(query->flags, kSerfFlagNoBroadcast) << "agents tell others of it";
+    EXPECT_EQ(query->flags, kSerfFlagNoBroadcast) << "agents would rebroadcast the query";
     EXPECT_EQ(query->port, 7946);
     EXPECT_EQ(query->addr.size(), 4u);
 }
@@ -45,13 +45,13 @@ TEST(SerfAddressLookup, DecodesCapturedResponses) {
 
 TEST(SerfAddressLookup, RejectsInvalidResponses) {
     base::Bytes lookup = serfVectors("head").at("conflict-response");
-    EXPECT_FALSE(decodeAddressResponse(lookup)) << "nobody answered with it";
+    EXPECT_FALSE(decodeAddressResponse(lookup)) << "not wrapped in a query response";
     EXPECT_FALSE(decodeAddressResponse({}));
     EXPECT_FALSE(decodeAddressResponse(makeQueryResponse({})));
     for (; !lookup.empty(); lookup.pop_back()) {
         base::Bytes cut = lookup;
         cut.pop_back();
-        EXPECT_FALSE(decodeAddressResponse(makeQueryResponse(cut))) << cut.size() << " bytes of it";
+        EXPECT_FALSE(decodeAddressResponse(makeQueryResponse(cut))) << cut.size() << " bytes";
     }
 }
 

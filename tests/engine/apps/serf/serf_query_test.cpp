@@ -65,7 +65,7 @@ TEST(SerfQuery, SummaryShowsTextAndHidesKeys) {
     EXPECT_EQ(summarizeQuery(query), "3 bytes");
     query.name = "_serf_install-key";
     query.payload = encode(SerfKeyRequest{base::toBytes(std::string_view("0123456789abcdef"))});
-    EXPECT_EQ(summarizeQuery(query), "key operation, key hidden");
+    EXPECT_EQ(summarizeQuery(query), "key operation (key redacted)");
 }
 
 }  // namespace

@@ -9,7 +9,7 @@ class LabLineTest : public testing::Test {
 protected:
     LabLineTest() {
         frame.identities = std::make_shared<const std::vector<session::LabIdentity>>(
-            std::vector<session::LabIdentity>{{"n-0001", {}}, {"n-0002", {}}, {"pupil", {}}});
+            std::vector<session::LabIdentity>{{"n-0001", {}}, {"n-0002", {}}, {"student", {}}});
     }
     LabLine read(const std::string& line) {
         auto parsed = parseLabLine(line, frame);
@@ -43,13 +43,13 @@ TEST_F(LabLineTest, ParsesScriptFaults) {
 }
 
 TEST_F(LabLineTest, ResolvesExternalNodeByName) {
-    const auto cut = fault<sim::Cut>("cut n-0001 pupil");
+    const auto cut = fault<sim::Cut>("cut n-0001 student");
     EXPECT_EQ(cut.from, 1u);
     EXPECT_EQ(cut.to, 3u);
 }
 
 TEST_F(LabLineTest, SelectsExampleProgramByLanguage) {
-    EXPECT_FALSE(parseLabLine("program go", frame)) << "nobody joins a simulation";
+    EXPECT_FALSE(parseLabLine("program go", frame)) << "external nodes cannot join a simulation";
     session::LabJoinInfo invitation;
     invitation.programs = {{"Python", "", ""}, {"C++", "", ""}};
     frame.joinInfo = std::make_shared<const session::LabJoinInfo>(invitation);
@@ -68,8 +68,8 @@ TEST_F(LabLineTest, ParsesPlaybackAndViewCommands) {
     EXPECT_EQ(control<session::SetSpeed>("speed 2.5").factor, 2.5);
     control<session::UndoAction>("undo");
     control<session::RedoAction>("redo");
-    EXPECT_EQ(control<session::SetViewpoint>("view pupil").host, 3u);
-    EXPECT_EQ(control<session::SetViewpoint>("view all").host, sim::kNoHost);
+    EXPECT_EQ(control<session::SetViewpoint>("viewpoint student").host, 3u);
+    EXPECT_EQ(control<session::SetViewpoint>("viewpoint all").host, sim::kNoHost);
     EXPECT_TRUE(std::holds_alternative<ShowNodes>(read("nodes")));
 }
 
@@ -82,7 +82,7 @@ TEST_F(LabLineTest, FallsBackToConsoleCommands) {
 }
 
 TEST_F(LabLineTest, RejectsInvalidLines) {
-    for (const char* line : {"", "view", "view nobody", "gibberish", "kill"}) {
+    for (const char* line : {"", "viewpoint", "viewpoint unknown", "gibberish", "kill"}) {
         const auto parsed = parseLabLine(line, frame);
         EXPECT_FALSE(parsed) << line;
         EXPECT_FALSE(parsed.error().empty());

@@ -81,13 +81,13 @@ LabProgramOptions liveOptions() {
 
 TEST(LabProgram, PrintsJoinAddressAndExecutesCommands) {
     LabUnderTest lab(liveOptions());
-    EXPECT_TRUE(lab.awaitOutput("Other programs join at 127.0.0.1:"));
+    EXPECT_TRUE(lab.awaitOutput("External nodes can join at 127.0.0.1:"));
     EXPECT_TRUE(lab.awaitOutput("n-0003 at"));
     lab.sendLine("kill n-0003");
     EXPECT_TRUE(lab.awaitOutput("kill n-0003"));
-    EXPECT_TRUE(lab.awaitOutput("killed, believed suspect"));
+    EXPECT_TRUE(lab.awaitOutput("killed, reported as suspect"));
     lab.sendLine("halt");
-    EXPECT_TRUE(lab.awaitOutput("real time, which cannot be stopped"));
+    EXPECT_TRUE(lab.awaitOutput("a live lab cannot be paused"));
     lab.sendLine("gibberish");
     EXPECT_TRUE(lab.awaitOutput("failed     "));
     lab.sendLine("quit");
@@ -100,9 +100,9 @@ TEST(LabProgram, SimulationPausesAndStepsWithJsonOutput) {
     options.json = true;
     LabUnderTest lab(std::move(options));
     lab.sendLine("halt");
-    EXPECT_TRUE(lab.awaitOutput("stands still"));
+    EXPECT_TRUE(lab.awaitOutput("playback paused at"));
     lab.sendLine("step 3");
-    EXPECT_TRUE(lab.awaitOutput("\"stepped\""));
+    EXPECT_TRUE(lab.awaitOutput("\"step completed\""));
     lab.sendLine("nodes");
     EXPECT_TRUE(lab.awaitOutput("\"live\":false"));
 }
@@ -111,7 +111,7 @@ TEST(LabProgram, ReportsMissingScript) {
     LabProgramOptions options;
     options.script = "/nowhere/at/all.demo";
     LabUnderTest lab(std::move(options));
-    EXPECT_TRUE(lab.awaitOutput("cannot be read"));
+    EXPECT_TRUE(lab.awaitOutput("Cannot read /nowhere/at/all.demo"));
     EXPECT_EQ(lab.end(), 2);
 }
 

@@ -79,6 +79,7 @@ public:
         while (const auto line = nextLine()) {
             const json object = json::parse(*line, nullptr, /*allow_exceptions=*/false);
             EXPECT_TRUE(!object.is_object() || object.contains("at")) << *line;
+            EXPECT_TRUE(!object.is_object() || line->starts_with(R"({"schema":1,)")) << *line;
             if (object.is_object() && object["event"] == event) {
                 return object;
             }
@@ -148,10 +149,10 @@ TEST(NodeProgram, AnswersCommandsAndLeavesOnQuit) {
     EXPECT_EQ(program.await("verdict")["verdict"], "alive");
     program.input.write("members\n");
     EXPECT_EQ(program.await("member")["state"], "alive");
-    EXPECT_EQ(program.await("outcome")["id"], 1);
+    EXPECT_EQ(program.await("result")["id"], 1);
     program.input.write("frobnicate\n\nhealth\n");
-    EXPECT_EQ(program.await("outcome")["ok"], false);
-    EXPECT_EQ(program.await("outcome")["id"], 2);
+    EXPECT_EQ(program.await("result")["ok"], false);
+    EXPECT_EQ(program.await("result")["id"], 2);
     program.input.write("help\n");
     EXPECT_NE(program.await("help")["text"].get<std::string>().find("broadcast"),
               std::string::npos);
@@ -187,7 +188,7 @@ TEST(NodeProgram, KeepsRunningAfterEndOfInput) {
     program.start();
     program.input.write("health\n");
     program.input.closeWriter();
-    EXPECT_EQ(program.await("outcome")["id"], 1);
+    EXPECT_EQ(program.await("result")["id"], 1);
     program.signals.write("x");
     EXPECT_FALSE(program.await("ended").is_null());
     EXPECT_EQ(program.end(), 0);
@@ -199,7 +200,7 @@ TEST(NodeProgram, KeepsRunningAfterLeaveUntilQuit) {
     program.input.write("leave\n");
     EXPECT_FALSE(program.await("ended").is_null());
     program.input.write("members\n");
-    EXPECT_EQ(program.await("outcome")["id"], 2);
+    EXPECT_EQ(program.await("result")["id"], 2);
     program.input.write("quit\n");
     EXPECT_EQ(program.end(), 0);
 }
@@ -212,7 +213,7 @@ TEST(NodeProgram, PrintsStartupError) {
     second.start();
     EXPECT_EQ(second.end(), 1);
     EXPECT_EQ(Program::readAll(second.errors.ends[0]),
-              "swimscope-node: " + address + " is in use by another program\n");
+              "swimscope-node: Cannot listen on " + address + ": address already in use\n");
 }
 
 TEST(NodeProgram, ExecutesLastLineWithoutNewline) {
@@ -250,7 +251,7 @@ TEST(NodeProgram, WaitsForFullNonBlockingOutput) {
     }
     program.input.write(lines + "health\n");
     ASSERT_TRUE(program.awaitOutputFull());
-    EXPECT_EQ(program.await("outcome")["id"], 1) << "it went on where it stopped";
+    EXPECT_EQ(program.await("result")["id"], 1) << "output resumes after the pipe is drained";
     program.input.write("quit\n");
     EXPECT_FALSE(program.await("ended").is_null());
     EXPECT_EQ(program.end(), 0);
@@ -260,10 +261,10 @@ TEST(NodeProgram, RejectsOverlongLineAndTruncatesEcho) {
     Program program;
     program.start();
     program.input.writeAll(std::string(LineReader::kMaxLine + 1, 'x') + "\n");
-    EXPECT_NE(program.await("outcome")["text"].get<std::string>().find("too long"),
+    EXPECT_NE(program.await("result")["text"].get<std::string>().find("too long"),
               std::string::npos);
     program.input.writeAll(std::string(3000, 'x') + "\n");
-    EXPECT_LT(program.await("outcome")["text"].get<std::string>().size(), 200u);
+    EXPECT_LT(program.await("result")["text"].get<std::string>().size(), 200u);
 }
 
 }  // namespace

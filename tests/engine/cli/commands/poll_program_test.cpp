@@ -61,6 +61,7 @@ struct PollOutput {
         std::vector<json> all;
         std::istringstream in(output);
         for (std::string line; std::getline(in, line);) {
+            EXPECT_TRUE(line.starts_with(R"({"schema":1,)")) << line;
             const json object = json::parse(line);
             if (object["event"] == event) {
                 all.push_back(object);
@@ -80,14 +81,23 @@ std::string readFile(std::FILE* file) {
     return text;
 }
 
+/// Returns options for JSON output. For `status`, they include --tcp-only.
 PollProgramOptions makeOptions(PollSubcommand subcommand, const std::string& address) {
     PollProgramOptions options;
     options.subcommand = subcommand;
     options.json = true;
+    options.tcpOnly = subcommand == PollSubcommand::Status;
     options.settings.seeds = {address};
     options.settings.bind = test::anyPort();
     options.settings.autoStart = false;
     return options;
+}
+
+/// Returns the options that the command line `status ADDRESS ARGUMENTS...` selects.
+PollProgramOptions parseStatus(const std::string& address, std::vector<std::string> arguments) {
+    arguments.insert(arguments.end(), {address, "--bind", test::anyPort()});
+    return parsePollOptions(PollSubcommand::Status, std::move(arguments), std::nullopt)
+        .options.value();
 }
 
 PollOutput run(const PollProgramOptions& options, int signals = -1) {
@@ -102,24 +112,24 @@ PollOutput run(const PollProgramOptions& options, int signals = -1) {
 
 TEST(PollProgram, FetchesOnceAndExits) {
     SingleNode member;
-    const PollOutput result = run(makeOptions(PollSubcommand::Fetch, member.address));
+    const PollOutput result = run(makeOptions(PollSubcommand::Members, member.address));
     EXPECT_EQ(result.code, 0) << result.errors;
     ASSERT_EQ(result.eventsNamed("member").size(), 1u);
     EXPECT_EQ(result.eventsNamed("member").front()["observer"], "alone");
-    EXPECT_EQ(result.eventsNamed("cost").front()["peeks"], 1);
+    EXPECT_EQ(result.eventsNamed("traffic").front()["polls"], 1);
 }
 
 TEST(PollProgram, SwitchesToAcceptedKey) {
     const base::Bytes wrongKey(16, 1);
     const base::Bytes right(16, 2);
     SingleNode member({}, {right});
-    for (const PollSubcommand subcommand : {PollSubcommand::Fetch, PollSubcommand::Poll}) {
+    for (const PollSubcommand subcommand : {PollSubcommand::Members, PollSubcommand::Status}) {
         PollProgramOptions options = makeOptions(subcommand, member.address);
         options.settings.keys = {wrongKey, right};
         const PollOutput result = run(options);
         EXPECT_EQ(result.code, 0) << result.errors;
-        EXPECT_EQ(result.eventsNamed("answer").size(), 1u);
-        const std::size_t position = result.errors.find("We go on with that key");
+        EXPECT_EQ(result.eventsNamed("memberList").size(), 1u);
+        const std::size_t position = result.errors.find("Swimscope has switched to that key");
         EXPECT_NE(position, std::string::npos) << result.errors;
         EXPECT_EQ(result.errors.find("only the second", position), std::string::npos)
             << result.errors;
@@ -128,22 +138,24 @@ TEST(PollProgram, SwitchesToAcceptedKey) {
 
 TEST(PollProgram, DiagnosesUnreachableAddress) {
     const std::string address = test::closedAddress(2);
-    for (const PollSubcommand subcommand :
-         {PollSubcommand::Fetch, PollSubcommand::Poll, PollSubcommand::Connectivity,
-          PollSubcommand::SampleGossip, PollSubcommand::Doctor}) {
-        PollProgramOptions options = makeOptions(subcommand, address);
+    for (const PollProgramOptions& options :
+         {makeOptions(PollSubcommand::Members, address),
+          makeOptions(PollSubcommand::Status, address), parseStatus(address, {"--json"}),
+          makeOptions(PollSubcommand::Connectivity, address),
+          makeOptions(PollSubcommand::Doctor, address)}) {
+        const PollSubcommand subcommand = options.subcommand;
         const PollOutput result = run(options);
         EXPECT_EQ(result.code, 3) << static_cast<int>(subcommand);
         ASSERT_EQ(result.eventsNamed("diagnosis").size(), 1u) << static_cast<int>(subcommand);
         EXPECT_EQ(result.eventsNamed("diagnosis").front()["verdict"], "nothing-listens");
-        EXPECT_EQ(result.errors.find("Nothing listens") != std::string::npos,
+        EXPECT_EQ(result.errors.find("Connection refused at") != std::string::npos,
                   subcommand != PollSubcommand::Doctor);
     }
 }
 
 TEST(PollProgram, PrintsTextTable) {
     SingleNode member;
-    PollProgramOptions options = makeOptions(PollSubcommand::Poll, member.address);
+    PollProgramOptions options = makeOptions(PollSubcommand::Status, member.address);
     options.json = false;
     const PollOutput result = run(options);
     EXPECT_EQ(result.code, 0) << result.errors;
@@ -152,7 +164,7 @@ TEST(PollProgram, PrintsTextTable) {
 
 TEST(PollProgram, RepeatsUntilTimeLimit) {
     SingleNode member;
-    for (const PollSubcommand subcommand : {PollSubcommand::Fetch, PollSubcommand::Poll}) {
+    for (const PollSubcommand subcommand : {PollSubcommand::Members, PollSubcommand::Status}) {
         PollProgramOptions options = makeOptions(subcommand, member.address);
         options.interval = 10ms;
         options.duration = 1s;
@@ -161,19 +173,60 @@ TEST(PollProgram, RepeatsUntilTimeLimit) {
         };
         const PollOutput result = run(options);
         EXPECT_EQ(result.code, 0) << result.errors;
-        EXPECT_GE(result.eventsNamed("answer").size(), 2u);
+        EXPECT_GE(result.eventsNamed("memberList").size(), 2u);
     }
+}
+
+TEST(PollProgram, StatusPrintsRttByDefault) {
+    SingleNode member;
+    const PollOutput result = run(parseStatus(member.address, {}));
+    EXPECT_EQ(result.code, 0) << result.errors;
+    EXPECT_NE(result.output.find("AGREE  RTT"), std::string::npos) << result.output;
+    const std::size_t row = result.output.find("\nalone ");
+    ASSERT_NE(row, std::string::npos) << result.output;
+    EXPECT_LT(result.output.find(" ms", row), result.output.find('\n', row + 1)) << result.output;
+    EXPECT_EQ(result.output.find(" traffic    "), std::string::npos) << result.output;
+}
+
+TEST(PollProgram, StatusJsonIncludesPings) {
+    SingleNode member;
+    const PollOutput result = run(parseStatus(member.address, {"--json"}));
+    EXPECT_EQ(result.code, 0) << result.errors;
+    const std::vector<json> pings = result.eventsNamed("ping");
+    ASSERT_FALSE(pings.empty()) << result.output;
+    EXPECT_EQ(pings.front().at("node"), "alone");
+    EXPECT_EQ(pings.front().at("via"), "udp");
+    EXPECT_TRUE(result.eventsNamed("gossip").empty()) << result.output;
+    EXPECT_EQ(result.eventsNamed("verdict").size(), 1u) << result.output;
+}
+
+TEST(PollProgram, TcpOnlyStatusSendsNoPings) {
+    SingleNode member;
+    const PollOutput text = run(parseStatus(member.address, {"--tcp-only"}));
+    EXPECT_EQ(text.code, 0) << text.errors;
+    EXPECT_NE(text.output.find("AGREE  SINCE"), std::string::npos) << text.output;
+    EXPECT_EQ(text.output.find("RTT"), std::string::npos) << text.output;
+
+    const PollOutput watched = run(
+        parseStatus(member.address, {"--tcp-only", "--json", "--watch", "100ms", "--for", "1s"}));
+    EXPECT_EQ(watched.code, 0) << watched.errors;
+    EXPECT_TRUE(watched.eventsNamed("ping").empty()) << watched.output;
+    const std::vector<json> traffic = watched.eventsNamed("traffic");
+    ASSERT_EQ(traffic.size(), 1u) << watched.output;
+    EXPECT_GE(traffic.front().at("polls"), 1);
+    EXPECT_EQ(traffic.front().at("pings"), 0);
+    EXPECT_EQ(traffic.front().at("packetsSent"), 0);
 }
 
 TEST(PollProgram, SignalStopsGossipSampling) {
     SingleNode member;
     WakeUp signals;
-    PollProgramOptions options = makeOptions(PollSubcommand::SampleGossip, member.address);
-    options.duration = 5min;
+    const PollProgramOptions options =
+        parseStatus(member.address, {"--json", "--gossip", "--watch", "30s", "--for", "5m"});
     std::thread signaler([&] { signals.wake(); });
     const PollOutput result = run(options, signals.fd);
     signaler.join();
-    EXPECT_FALSE(result.eventsNamed("cost").empty());
+    EXPECT_FALSE(result.eventsNamed("traffic").empty());
 }
 
 TEST(PollProgram, DoctorReportsHealthyEndpoint) {
@@ -181,12 +234,12 @@ TEST(PollProgram, DoctorReportsHealthyEndpoint) {
     const PollOutput result = run(makeOptions(PollSubcommand::Doctor, member.address));
     EXPECT_EQ(result.code, 0) << result.errors;
     EXPECT_EQ(result.eventsNamed("diagnosis").front()["verdict"], "healthy");
-    EXPECT_EQ(result.eventsNamed("diagnosis").front()["pingsUs"], "yes");
+    EXPECT_EQ(result.eventsNamed("diagnosis").front()["inboundUdp"], "yes");
 }
 
 TEST(PollProgram, DiagnosesMissingLabel) {
     SingleNode member("blue");
-    const PollOutput result = run(makeOptions(PollSubcommand::Fetch, member.address));
+    const PollOutput result = run(makeOptions(PollSubcommand::Members, member.address));
     EXPECT_EQ(result.code, 3);
     EXPECT_NE(result.errors.find("label"), std::string::npos) << result.errors;
 }

@@ -39,10 +39,9 @@ const std::vector<KeyParser> kKeyParsers{
      [](Arguments arguments) {
          return summarize(parseLabOptions(std::move(arguments), std::nullopt));
      }},
-    {"peek", parseSubcommand<PollSubcommand::Fetch>},
-    {"sweep", parseSubcommand<PollSubcommand::Poll>},
-    {"tap", parseSubcommand<PollSubcommand::SampleGossip>},
-    {"links", parseSubcommand<PollSubcommand::Connectivity>},
+    {"members", parseSubcommand<PollSubcommand::Members>},
+    {"status", parseSubcommand<PollSubcommand::Status>},
+    {"connectivity", parseSubcommand<PollSubcommand::Connectivity>},
     {"doctor", parseSubcommand<PollSubcommand::Doctor>},
 };
 
@@ -57,7 +56,7 @@ TEST(KeyOptions, AreRepeatableInEverySubcommand) {
 TEST(KeyOptions, EveryHelpWarnsAboutProcessList) {
     for (const KeyParser& subcommand : kKeyParsers) {
         const std::string help = subcommand.parse({"--help"}).second;
-        EXPECT_NE(help.find("list of processes"), std::string::npos) << subcommand.name << help;
+        EXPECT_NE(help.find("process list"), std::string::npos) << subcommand.name << help;
     }
 }
 

@@ -8,10 +8,10 @@ namespace swimscope::cli {
 namespace {
 
 TEST(LabOptions, ParsesAllOptions) {
-    const auto parsed = parseLabOptions(
-        {"--live", "--nodes", "6", "--timing", "local", "--dialect", "serf", "--label", "class",
-         "--option", "suspicionMult=6", "--bind", "::1", "--json"},
-        "KioqKioqKioqKioqKioqKg==");
+    const auto parsed =
+        parseLabOptions({"--live", "--nodes", "6", "--timing", "local", "--app", "serf", "--label",
+                         "class", "--option", "suspicionMult=6", "--bind", "::1", "--json"},
+                        "KioqKioqKioqKioqKioqKg==");
     ASSERT_TRUE(parsed.options) << parsed.error;
     const session::LabSettings& settings = parsed.options->settings;
     EXPECT_TRUE(settings.live);
@@ -35,7 +35,7 @@ TEST(LabOptions, AcceptsNoOptions) {
 TEST(LabOptions, InvalidOptionsExitWithTwo) {
     const std::vector<std::vector<std::string>> invalid = {
         {"--live", "--nodes", "61"},
-        {"--live", "--dialect", "klingon"},
+        {"--live", "--app", "klingon"},
         {"--live", "--bind", "0.0.0.0"},
         {"--live", "--bind", "the classroom"},
         {"--timing", "fast"},

@@ -7,6 +7,8 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
+#include "engine/cli/options/subcommands.h"
+
 namespace swimscope::cli {
 namespace {
 
@@ -21,12 +23,12 @@ session::LiveSettings parseSettings(const std::vector<std::string>& arguments,
 }
 
 TEST(NodeOptions, ParsesAllSettings) {
-    const ParsedNodeOptions parsed = parseNodeOptions(
-        {"--name",  "n1",     "--bind",    "127.0.0.1:5", "--advertise", "10.0.0.1:6",
-         "--join",  "a",      "--join",    "b/c:1",       "--timing",    "local",
-         "--label", "blue",   "--dialect", "serf",        "--tag",       "role=web",
-         "--tag",   "empty=", "--json",    "--merge",     "--reuse-name"},
-        std::nullopt);
+    const ParsedNodeOptions parsed =
+        parseNodeOptions({"--name",  "n1",     "--bind", "127.0.0.1:5", "--advertise", "10.0.0.1:6",
+                          "--join",  "a",      "--join", "b/c:1",       "--timing",    "local",
+                          "--label", "blue",   "--app",  "serf",        "--tag",       "role=web",
+                          "--tag",   "empty=", "--json", "--merge",     "--reuse-name"},
+                         std::nullopt);
     ASSERT_TRUE(parsed.options) << parsed.error;
     const session::LiveSettings& settings = parsed.options->settings;
     EXPECT_TRUE(parsed.options->json);
@@ -120,7 +122,7 @@ TEST(NodeOptions, InvalidOptionsExitWithTwo) {
                                                         {"--key-file", "/dev/null"},
                                                         {"--key-file", ""},
                                                         {"--tag", "novalue"},
-                                                        {"--dialect", "klingon"},
+                                                        {"--app", "klingon"},
                                                         {"--bind", "nonsense"},
                                                         {"--label", std::string(300, 'x')},
                                                         {"stray"}};
@@ -133,14 +135,27 @@ TEST(NodeOptions, InvalidOptionsExitWithTwo) {
         EXPECT_TRUE(parsed.output.empty());
     }
     EXPECT_EQ(parseNodeOptions({"--key", "AAAA"}, std::nullopt).error,
-              "swimscope-node: a gossip key has 16, 24 or 32 bytes, key 1 has 3\n");
+              "swimscope-node: gossip key 1 is 3 bytes long (expected 16, 24 or 32)\n");
+}
+
+// main() passes any first argument that is not in kSubcommands to parseNodeOptions().
+TEST(NodeOptions, RejectsRemovedSubcommands) {
+    for (const std::string name : {"peek", "sweep", "tap", "links"}) {
+        for (const Subcommand& subcommand : kSubcommands) {
+            EXPECT_NE(name, subcommand.name);
+        }
+        const ParsedNodeOptions parsed = parseNodeOptions({name, "127.0.0.1"}, std::nullopt);
+        EXPECT_FALSE(parsed.options) << name;
+        EXPECT_EQ(parsed.exitCode, 2) << name;
+        EXPECT_NE(parsed.error.find(name), std::string::npos) << parsed.error;
+    }
 }
 
 TEST(NodeOptions, RejectsEmptyKeyVariable) {
     for (const char* value : {"", ",", "# none"}) {
         const ParsedNodeOptions parsed = parseNodeOptions({}, value);
         EXPECT_EQ(parsed.exitCode, 2);
-        EXPECT_EQ(parsed.error, "swimscope-node: SWIMSCOPE_KEYS is set: there is no key in it\n");
+        EXPECT_EQ(parsed.error, "swimscope-node: Invalid SWIMSCOPE_KEYS: no gossip key found\n");
     }
 }
 
@@ -155,7 +170,8 @@ TEST(NodeOptions, HelpAndVersionGoToStandardOutput) {
     EXPECT_EQ(help.exitCode, 0);
     for (const char* name :
          {"--name", "--bind", "--advertise", "--join", "--timing", "--key", "--key-file", "--label",
-          "--dialect", "--tag", "--meta", "--json", "SWIMSCOPE_KEYS", "  doctor ", "  simulate "}) {
+          "--app", "--tag", "--meta", "--json", "SWIMSCOPE_KEYS", "  members ", "  status ",
+          "  connectivity ", "  doctor ", "  simulate "}) {
         EXPECT_NE(help.output.find(name), std::string::npos) << name;
     }
     const ParsedNodeOptions version = parseNodeOptions({"--version"}, std::nullopt);

@@ -21,11 +21,11 @@ TEST(ConnectivityText, PrintsRoundTripMatrix) {
         connectivityText(makeLinkMap({{"a", "b", LinkVerdict::Reachable, 2ms, {}, {}},
                                       {"b", "a", LinkVerdict::HelperUnresponsive, {}, {}, {}}}));
     EXPECT_EQ(text,
-              "1 of 2 directed pairs reach each other, 1 could not be measured\n"
+              "1 of 2 directed pairs are reachable, 1 could not be measured\n"
               "FROM \\ TO (ms)  a  b\n"
               "a               -  2.0\n"
               "b               ?  -\n"
-              "b -> a: b did not say\n");
+              "b -> a: b did not respond to the probe request\n");
 }
 
 TEST(ConnectivityText, AsymmetricPairsComeFirst) {
@@ -35,7 +35,7 @@ TEST(ConnectivityText, AsymmetricPairsComeFirst) {
                                       {"c", "d", LinkVerdict::Unreachable, {}, {}, true},
                                       {"d", "c", LinkVerdict::Unreachable, {}, {}, false}}));
     const auto oneWay = text.find("d -> c: packets do not arrive");
-    const auto both = text.find("a -> b: no answer");
+    const auto both = text.find("a -> b: no ack");
     ASSERT_NE(oneWay, std::string::npos) << text;
     ASSERT_NE(both, std::string::npos) << text;
     EXPECT_LT(oneWay, both);

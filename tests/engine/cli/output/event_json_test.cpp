@@ -13,17 +13,18 @@ namespace {
 using nlohmann::json;
 
 json toJson(const events::SessionEvent& event) {
-    return json::parse(eventJson(makeRecord(event), "us"));
+    return json::parse(eventJson(makeRecord(event), "local"));
 }
 json swimToJson(const swim::Event& event) {
     return toJson(events::SessionEvent(event));
 }
 
-TEST(EventJson, EveryLineHasEventAndTime) {
+TEST(EventJson, EveryLineHasSchemaEventAndTime) {
     for (const events::EventRecord& report : sampleRecords()) {
-        std::istringstream lines(eventJson(report, "us"));
+        std::istringstream lines(eventJson(report, "local"));
         std::string line;
         while (std::getline(lines, line)) {
+            EXPECT_TRUE(line.starts_with(R"({"schema":1,)")) << line;
             const json object = json::parse(line);
             EXPECT_TRUE(object.contains("event")) << line;
             EXPECT_EQ(object["at"], "1970-01-01T00:00:01.500Z");
@@ -53,17 +54,17 @@ TEST(EventJson, BatchedJoinYieldsOneLinePerMember) {
                                            aliveMember("n3", "\xff"), aliveMember("n4")};
     std::string lines;
     for (const swim::Member& member : all) {
-        lines += eventJson(makeRecord(swim::Event(swim::Joined{member})), "us");
+        lines += eventJson(makeRecord(swim::Event(swim::Joined{member})), "local");
     }
-    EXPECT_EQ(eventJson(makeRecord(swim::JoinedBatch{all}), "us"), lines);
+    EXPECT_EQ(eventJson(makeRecord(swim::JoinedBatch{all}), "local"), lines);
 }
 
 TEST(EventJson, LocalEventsCarryLocalName) {
     const json refuted = swimToJson(swim::SelfRefuted{4, "n2"});
-    EXPECT_EQ(refuted["node"], "us");
+    EXPECT_EQ(refuted["node"], "local");
     EXPECT_EQ(refuted["from"], "n2");
     EXPECT_FALSE(swimToJson(swim::SelfRefuted{4, {}}).contains("from"));
-    EXPECT_EQ(swimToJson(swim::NameTaken{})["node"], "us");
+    EXPECT_EQ(swimToJson(swim::NameTaken{})["node"], "local");
 }
 
 TEST(EventJson, EmptySerfTagsYieldEmptyMetadata) {
@@ -101,7 +102,7 @@ TEST(EventJson, FormatsPingsResultsAndRejections) {
     EXPECT_DOUBLE_EQ(ping["rttMs"].get<double>(), 1.25);
     const json result =
         swimToJson(swim::CommandResult{9, false, true, base::verbatim("queued"), {}});
-    EXPECT_EQ(result["event"], "outcome");
+    EXPECT_EQ(result["event"], "result");
     EXPECT_EQ(result["id"], 9);
     EXPECT_EQ(result["final"], false);
     EXPECT_EQ(result["ok"], true);
@@ -110,13 +111,14 @@ TEST(EventJson, FormatsPingsResultsAndRejections) {
     const json sent = swimToJson(swim::CommandResult{
         9, true, true, base::verbatim("sent"), {}, swim::BroadcastCoverage{12, 99}});
     EXPECT_EQ(sent["sentTo"], 12);
-    EXPECT_EQ(sent["others"], 99);
-    EXPECT_EQ(swimToJson(swim::Rejected{{}, base::verbatim("why")})["reason"], "why");
+    EXPECT_EQ(sent["peers"], 99);
+    EXPECT_EQ(swimToJson(swim::Rejected{{}, base::verbatim("bad checksum")})["reason"],
+              "bad checksum");
 }
 
 TEST(EventJson, MemberListingYieldsOneLinePerMember) {
     const std::string lines = eventJson(
-        makeRecord(events::MemberListing{{aliveMember("a"), aliveMember("b")}, 4, false}), "us");
+        makeRecord(events::MemberListing{{aliveMember("a"), aliveMember("b")}, 4, false}), "local");
     const std::size_t end = lines.find('\n');
     const json first = json::parse(lines.substr(0, end));
     const json second = json::parse(lines.substr(end + 1));
@@ -131,16 +133,17 @@ TEST(EventJson, RequestedMetricsYieldOneLine) {
     metrics.id = 7;
     metrics.counters.modify([](swim::Counters& counters) { counters.bytesOut = 1234; });
     const json line = toJson(events::SessionEvent(metrics));
-    EXPECT_EQ(line["event"], "counters");
+    EXPECT_EQ(line["event"], "metrics");
     EXPECT_EQ(line["id"], 7);
     EXPECT_EQ(line["udp.sent"], 1234);
     EXPECT_EQ(line["probeNode.meanMs"], 0.0);
 }
 
 TEST(EventJson, OmitsPeriodicMetricsAndFormatsInputError) {
-    EXPECT_EQ(eventJson(makeRecord(events::NodeMetrics{}), "us"), "");
+    EXPECT_EQ(eventJson(makeRecord(events::NodeMetrics{}), "local"), "");
     const json refusal = json::parse(inputErrorJson("no", {}));
-    EXPECT_EQ(refusal["event"], "outcome");
+    EXPECT_EQ(refusal["schema"], 1);
+    EXPECT_EQ(refusal["event"], "result");
     EXPECT_EQ(refusal["ok"], false);
     EXPECT_EQ(refusal["id"], 0);
     EXPECT_EQ(refusal["text"], "no");
@@ -148,6 +151,7 @@ TEST(EventJson, OmitsPeriodicMetricsAndFormatsInputError) {
 
 TEST(EventJson, FormatsHelp) {
     const json help = json::parse(helpJson());
+    EXPECT_EQ(help["schema"], 1);
     EXPECT_EQ(help["event"], "help");
     EXPECT_NE(help["text"].get<std::string>().find("\nhelp\n"), std::string::npos);
 }

@@ -27,16 +27,16 @@ TEST(EventText, RequestedMetricsYieldOneLineEach) {
     metrics.id = 7;
     metrics.counters.modify([](swim::Counters& counters) { counters.bytesOut = 1234; });
     const std::string text = eventText(makeRecord(metrics));
-    EXPECT_NE(text.find("counter    udp.sent 1234\n"), std::string::npos) << text;
-    EXPECT_NE(text.find("counter    probeNode.meanMs 0.00\n"), std::string::npos);
+    EXPECT_NE(text.find("metric     udp.sent 1234\n"), std::string::npos) << text;
+    EXPECT_NE(text.find("metric     probeNode.meanMs 0.00\n"), std::string::npos);
 }
 
 TEST(EventText, DistinguishesStaleEntryFromSuspicion) {
     const auto textFor = [](const char* suspecter) {
         return eventText(makeRecord(swim::Event(swim::SelfRefuted{4, suspecter})));
     };
-    EXPECT_NE(textFor("").find("a peer still held our old record"), std::string::npos);
-    EXPECT_NE(textFor("n2").find("the suspicion of n2"), std::string::npos);
+    EXPECT_NE(textFor("").find("a stale record of the local node"), std::string::npos);
+    EXPECT_NE(textFor("n2").find("suspicion of the local node by n2"), std::string::npos);
 }
 
 TEST(EventText, OmitsRoutineEvents) {

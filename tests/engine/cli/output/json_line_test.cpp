@@ -13,6 +13,10 @@ TEST(JsonLine, WritesFieldsInOrderOnOneLine) {
     EXPECT_EQ(JsonLine().finish(), "{}\n");
 }
 
+TEST(JsonLine, RecordStartsWithSchemaVersion) {
+    EXPECT_EQ(JsonLine::record().add("a", "x").finish(), "{\"schema\":1,\"a\":\"x\"}\n");
+}
+
 TEST(MemberLineBuilder, MatchesIndividuallyBuiltLines) {
     JsonLine beginning;
     JsonLine rest;
@@ -57,7 +61,7 @@ TEST(JsonLine, EscapesDeceptiveCharacters) {
     EXPECT_EQ(jsonString("nimda\u202e"), R"("nimda\u202e")");
     EXPECT_EQ(jsonString("web\u200b-1"), R"("web\u200b-1")");
     EXPECT_EQ(jsonString("a\U000e0041"), R"("a\udb40\udc41")");
-    EXPECT_EQ(jsonString("\xff"), R"("\\xff")") << "and not the letter U+00FF";
+    EXPECT_EQ(jsonString("\xff"), R"("\\xff")") << "an invalid byte must not be encoded as U+00FF";
 }
 
 TEST(JsonLine, KeepsGoodUtf8AndEscapesBad) {

@@ -13,7 +13,7 @@ session::LabFrame twoNodes() {
     frame.live = true;
     frame.identities = std::make_shared<const std::vector<session::LabIdentity>>(
         std::vector<session::LabIdentity>{{"n-0001", {base::IpAddress::v4(127, 0, 0, 1), 17946}},
-                                          {"pupil", {base::IpAddress::v4(127, 0, 0, 1), 7950}}});
+                                          {"student", {base::IpAddress::v4(127, 0, 0, 1), 7950}}});
     frame.nodes.resize(2);
     frame.nodes[0].id = 1;
     frame.nodes[0].truth = session::HostStatus::Running;
@@ -29,12 +29,14 @@ session::LabFrame twoNodes() {
 TEST(LabNodePrinter, PrintsOnlyChangedNodes) {
     LabNodePrinter nodes(/*json=*/true);
     session::LabFrame frame = twoNodes();
-    EXPECT_NE(nodes.formatChanges(frame).find("pupil"), std::string::npos);
+    EXPECT_NE(nodes.formatChanges(frame).find("student"), std::string::npos);
     EXPECT_EQ(nodes.formatChanges(frame), "");
     frame.nodes[0].truth = session::HostStatus::Paused;
     const auto line = nlohmann::json::parse(nodes.formatChanges(frame));
+    EXPECT_EQ(line["schema"], 1);
+    EXPECT_EQ(line["event"], "labNode");
     EXPECT_EQ(line["node"], "n-0001");
-    EXPECT_EQ(line["truth"], "paused");
+    EXPECT_EQ(line["actualState"], "paused");
     EXPECT_EQ(line["live"], true);
 }
 
@@ -46,14 +48,14 @@ TEST(LabNodePrinter, PrintsNonAliveStatesOfPolledExternalNode) {
         return nlohmann::json::parse(text.substr(text.find('\n') + 1));
     };
     frame.externalNodes = std::make_shared<const session::LabExternalNodes>();
-    EXPECT_FALSE(externalLine().contains("doubts"));
+    EXPECT_FALSE(externalLine().contains("notAlive"));
     session::LabExternalNodes external;
     external.lastPolled = {{2, {}}};
     frame.externalNodes = std::make_shared<const session::LabExternalNodes>(external);
-    EXPECT_TRUE(externalLine()["doubts"].empty());
+    EXPECT_TRUE(externalLine()["notAlive"].empty());
     external.reportedStates = {{2, 1, swim::State::Suspect}};
     frame.externalNodes = std::make_shared<const session::LabExternalNodes>(external);
-    EXPECT_EQ(externalLine()["doubts"]["n-0001"], "suspect");
+    EXPECT_EQ(externalLine()["notAlive"]["n-0001"], "suspect");
 }
 
 TEST(LabNodePrinter, PrintsAllNodes) {
@@ -61,8 +63,8 @@ TEST(LabNodePrinter, PrintsAllNodes) {
     const std::string text = nodes.formatAll(twoNodes());
     EXPECT_EQ(std::count(text.begin(), text.end(), '\n'), 2);
     const auto line = nlohmann::json::parse(text.substr(text.find('\n') + 1));
-    EXPECT_EQ(line["outside"], true);
-    EXPECT_EQ(line["belief"], "dead");
+    EXPECT_EQ(line["external"], true);
+    EXPECT_EQ(line["reportedState"], "dead");
     EXPECT_EQ(line["suspect"], 1);
     EXPECT_EQ(line["dead"], 2);
 }
@@ -70,8 +72,8 @@ TEST(LabNodePrinter, PrintsAllNodes) {
 TEST(LabNodePrinter, PrintsReadableText) {
     const LabNodePrinter nodes(/*json=*/false);
     EXPECT_NE(nodes.formatAll(twoNodes())
-                  .find("pupil (127.0.0.1:7950) from outside, killed, believed dead, suspected by "
-                        "1, dead for 2"),
+                  .find("student (127.0.0.1:7950) external, killed, reported as dead, suspected by "
+                        "1, marked dead by 2"),
               std::string::npos);
 }
 

@@ -45,13 +45,13 @@ inline std::vector<events::EventRecord> sampleRecords() {
              apps::AppMessage{peer, swim::Via::Packet, true, "id1", "n2",
                               std::chrono::system_clock::time_point(ms), "text/plain", bytes,
                               "text"},
-             apps::UserEvent{"deploy", bytes, 7, true},
-             apps::QueryReceived{"load", "n2", "nothing"}, apps::StatusChanged{"n1", "leaving"}}) {
+             apps::UserEvent{"deploy", bytes, 7, true}, apps::QueryReceived{"load", "n2", "none"},
+             apps::StatusChanged{"n1", "leaving"}}) {
         reports.push_back(makeRecord(std::move(event)));
     }
-    reports.push_back(makeRecord(events::SessionStarted{"us", peer, "plain", "blue", true}));
+    reports.push_back(makeRecord(events::SessionStarted{"local", peer, "plain", "blue", true}));
     reports.push_back(makeRecord(events::SessionNotice{events::SessionNotice::Severity::Warning,
-                                                       base::verbatim("careful")}));
+                                                       base::verbatim("sample warning")}));
     reports.push_back(makeRecord(events::NodeMetrics{{}, 1, 2, {1, 0, 0, 0}, 9}));
     reports.push_back(makeRecord(swim::JoinedBatch{{row, aliveMember("n2")}}));
     reports.push_back(makeRecord(events::MemberListing{{row, aliveMember("n2")}, 9, false}));

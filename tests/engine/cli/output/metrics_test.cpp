@@ -58,7 +58,7 @@ TEST(Metrics, ReflectCounters) {
     EXPECT_EQ(values["udp.received"], 77);
     EXPECT_EQ(values["probeNode.count"], 2);
     EXPECT_DOUBLE_EQ(values["probeNode.meanMs"], 4);
-    EXPECT_DOUBLE_EQ(values["probeNode.longestMs"], 6);
+    EXPECT_DOUBLE_EQ(values["probeNode.maxMs"], 6);
     EXPECT_DOUBLE_EQ(values["pushPullNode.meanMs"], 0);
 }
 

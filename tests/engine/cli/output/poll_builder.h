@@ -36,9 +36,9 @@ inline diagnosis::Finding makeFinding(diagnosis::Severity severity = diagnosis::
     finding.cause = diagnosis::CauseCode::Partition;
     finding.severity = severity;
     finding.subject = "a|b";
-    finding.text = base::verbatim("Two islands.");
-    finding.evidence = {base::verbatim("a sees a"), base::verbatim("b sees b")};
-    finding.advice = base::verbatim("Join them.");
+    finding.text = base::verbatim("Network partition");
+    finding.evidence = {base::verbatim("Group 1: a"), base::verbatim("Group 2: b")};
+    finding.advice = base::verbatim("Check the network.");
     finding.nodes = {"a", "b"};
     return finding;
 }

@@ -20,6 +20,7 @@ std::vector<json> parseLines(const std::string& text) {
     std::vector<json> all;
     std::istringstream in(text);
     for (std::string line; std::getline(in, line);) {
+        EXPECT_TRUE(line.starts_with(R"({"schema":1,)")) << line;
         all.push_back(json::parse(line));
         EXPECT_TRUE(all.back().contains("event"));
         EXPECT_EQ(all.back()["at"], "1970-01-01T00:00:01.500Z");
@@ -34,7 +35,7 @@ TEST(PollJson, ViewYieldsOneLinePerRow) {
     const auto output =
         parseLines(memberViewJson(*view, before, base::Instant(5s), "auto", kWallTime));
     ASSERT_EQ(output.size(), 3u);
-    EXPECT_EQ(output[0]["event"], "answer");
+    EXPECT_EQ(output[0]["event"], "memberList");
     EXPECT_EQ(output[0]["bytes"], 99);
     EXPECT_EQ(output[2]["event"], "member");
     EXPECT_EQ(output[2]["observer"], "a");
@@ -64,7 +65,7 @@ TEST(PollJson, UnmeasuredLinkHasNullReachability) {
     link = {"a", "b", poller::LinkProbed::Verdict::Unreachable, {}, 500ms, true};
     output = parseLines(pollerEventJson(link, kWallTime)).front();
     EXPECT_EQ(output["reachable"], false);
-    EXPECT_EQ(output["delivers"], true);
+    EXPECT_EQ(output["oneWayDelivered"], true);
     EXPECT_EQ(output["probeTimeoutMs"], 500.0);
     link.verdict = poller::LinkProbed::Verdict::HelperUnresponsive;
     output = parseLines(pollerEventJson(link, kWallTime)).front();
@@ -83,12 +84,12 @@ TEST(PollJson, EveryEventHasItsName) {
     poller::ReverseProbeReceived reverseProbe;
     reverseProbe.probeCount = poller::ProbeCount{5, 5s};
     const std::vector<std::pair<poller::PollerEvent, std::string>> all{
-        {poller::FetchFailed{peer, "b", base::verbatim("refused")}, "unanswered"},
-        {finished, "sweep"},
-        {gossip, "rumour"},
+        {poller::FetchFailed{peer, "b", base::verbatim("refused")}, "pollFailed"},
+        {finished, "poll"},
+        {gossip, "gossip"},
         {poller::PingCompleted{"b", peer, 1ms, {}}, "ping"},
-        {reverseProbe, "pulse"},
-        {poller::InputRejected{peer, base::verbatim("garbage")}, "rejected"}};
+        {reverseProbe, "reverseProbe"},
+        {poller::InputRejected{peer, base::verbatim("bad checksum")}, "rejected"}};
     for (const auto& [event, name] : all) {
         EXPECT_EQ(parseLines(pollerEventJson(event, kWallTime)).front()["event"], name);
     }
@@ -106,23 +107,23 @@ TEST(PollJson, FormatsDiagnosisAndTraffic) {
     EXPECT_EQ(output.front()["bytes"], "0a00");
     events::PollerMetrics cost;
     cost.gossip = 7;
-    EXPECT_EQ(parseLines(trafficJson(cost, kWallTime)).front()["rumours"], 7);
+    EXPECT_EQ(parseLines(trafficJson(cost, kWallTime)).front()["gossip"], 7);
 }
 
-TEST(PollJson, DiagnosisKeepsLegacyVerdictNames) {
+TEST(PollJson, DiagnosisMapsCausesToVerdictNames) {
     using diagnosis::CauseCode;
     const std::pair<std::optional<CauseCode>, const char*> all[] = {
         {std::nullopt, "healthy"},
-        {CauseCode::Hung, "accepts-but-mute"},
+        {CauseCode::Hung, "unresponsive"},
         {CauseCode::NoKey, "encrypted"},
         {CauseCode::VersionDiffers, "version-mismatch"},
-        {CauseCode::NotMemberlist, "garbage"},
+        {CauseCode::NotMemberlist, "not-memberlist"},
         {CauseCode::TcpBlocked, "tcp-blocked"}};
     for (const auto& [cause, word] : all) {
-        const auto output =
-            parseLines(diagnosisJson(test::makeEndpointDiagnosis("10.0.0.1:7946", cause, "So."),
-                                     kWallTime))
-                .front();
+        const auto output = parseLines(diagnosisJson(test::makeEndpointDiagnosis("10.0.0.1:7946",
+                                                                                 cause, "Summary."),
+                                                     kWallTime))
+                                .front();
         EXPECT_EQ(output["verdict"], word);
         EXPECT_EQ(output["cause"], cause ? diagnosis::causeName(*cause) : "");
     }

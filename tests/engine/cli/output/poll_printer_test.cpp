@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/cli/output/finding_feed.h"
 #include "poll_builder.h"
 
 namespace swimscope::cli {
@@ -33,22 +34,36 @@ events::EventRecord verdictRecord(diagnosis::Verdict verdict) {
                                                  makeMember("b", {verdict})})));
 }
 
+/// Returns the result of a UDP ping. `rtt` is nullopt if the ping timed out.
+events::EventRecord pingRecord(const std::string& node, std::optional<base::Duration> rtt) {
+    return recordAt(3s, poller::PollerEvent(poller::PingCompleted{node, {}, rtt, {}}));
+}
+
+events::EventRecord gossipRecord() {
+    poller::GossipReceived gossip;
+    gossip.kind = poller::GossipKind::Suspect;
+    gossip.node = "c";
+    gossip.from = "a";
+    gossip.sender = "b";
+    return recordAt(3s, poller::PollerEvent(gossip));
+}
+
 std::string endRound(PollPrinter& printer) {
     return printer.finishRound({}, base::Instant(3s));
 }
 
 TEST(PollPrinter, PrintsTableAtEndOfRound) {
-    PollPrinter printer(printerOptions(PollSubcommand::Fetch, false, false));
+    PollPrinter printer(printerOptions(PollSubcommand::Members, false, false));
     EXPECT_EQ(printer.handle(viewRecord(poller::ReportedState::Alive)), "");
     EXPECT_EQ(printer.handle(findingsRecord({makeFinding()})), "");
     const std::string text = endRound(printer);
-    EXPECT_NE(text.find("lists 2 members"), std::string::npos);
-    EXPECT_NE(text.find("Two islands."), std::string::npos);
+    EXPECT_NE(text.find("lists 2 nodes"), std::string::npos);
+    EXPECT_NE(text.find("Network partition"), std::string::npos);
     EXPECT_FALSE(printer.isHealthy());
 }
 
 TEST(PollPrinter, OmitsUnchangedText) {
-    PollPrinter printer(printerOptions(PollSubcommand::Poll, false, true));
+    PollPrinter printer(printerOptions(PollSubcommand::Status, false, true));
     printer.handle(verdictRecord(diagnosis::Verdict::Alive));
     EXPECT_NE(endRound(printer), "");
     printer.handle(verdictRecord(diagnosis::Verdict::Alive));
@@ -59,14 +74,14 @@ TEST(PollPrinter, OmitsUnchangedText) {
 
 TEST(PollPrinter, HeadlineIsFirstLine) {
     diagnosis::ClusterStatus status = makeStatus({makeMember("a", {diagnosis::Verdict::Alive})});
-    status.headline.text = base::verbatim("All is well.");
-    PollPrinter printer(printerOptions(PollSubcommand::Poll, false, false));
+    status.headline.text = base::verbatim("Cluster healthy");
+    PollPrinter printer(printerOptions(PollSubcommand::Status, false, false));
     printer.handle(recordAt(2s, statusUpdate(std::move(status))));
-    EXPECT_EQ(endRound(printer).rfind("All is well.\n\n1 member: 1 alive\n", 0), 0u);
+    EXPECT_EQ(endRound(printer).rfind("Cluster healthy\n\n1 node: 1 alive\n", 0), 0u);
 }
 
 TEST(PollPrinter, JsonStreamsViewsAndFindings) {
-    PollPrinter printer(printerOptions(PollSubcommand::Poll, true, true));
+    PollPrinter printer(printerOptions(PollSubcommand::Status, true, true));
     EXPECT_NE(printer.handle(viewRecord(poller::ReportedState::Alive)).find("\"member\""),
               std::string::npos);
     EXPECT_NE(printer.handle(viewRecord(poller::ReportedState::Alive)).find("\"member\""),
@@ -75,14 +90,14 @@ TEST(PollPrinter, JsonStreamsViewsAndFindings) {
               std::string::npos);
     EXPECT_EQ(printer.handle(findingsRecord({makeFinding()})), "");
     EXPECT_EQ(endRound(printer), "");
-    EXPECT_NE(printer.handle(findingsRecord({})).find("\"findingOver\""), std::string::npos);
+    EXPECT_NE(printer.handle(findingsRecord({})).find("\"findingResolved\""), std::string::npos);
     EXPECT_TRUE(printer.isHealthy());
     printer.handle(verdictRecord(diagnosis::Verdict::Dead));
     EXPECT_NE(endRound(printer).find("\"verdict\":\"dead\""), std::string::npos);
 }
 
 TEST(PollPrinter, ChangedEvidenceDoesNotRepeatFinding) {
-    PollPrinter printer(printerOptions(PollSubcommand::SampleGossip, true, true));
+    PollPrinter printer(printerOptions(PollSubcommand::Status, true, true));
     diagnosis::Finding finding = makeFinding();
     EXPECT_NE(printer.handle(findingsRecord({finding})), "");
     finding.evidence = {base::verbatim("16 pings were lost")};
@@ -95,14 +110,14 @@ TEST(PollPrinter, PrintsChangesOnlyWhenStreaming) {
     diagnosis::Change change;
     change.kind = diagnosis::Change::Kind::Died;
     change.node = "b";
-    PollPrinter streaming(printerOptions(PollSubcommand::Poll, true, true));
+    PollPrinter streaming(printerOptions(PollSubcommand::Status, true, true));
     EXPECT_NE(streaming.handle(recordAt(3s, change)).find("\"died\""), std::string::npos);
-    PollPrinter once(printerOptions(PollSubcommand::Poll, true, false));
+    PollPrinter once(printerOptions(PollSubcommand::Status, true, false));
     EXPECT_EQ(once.handle(recordAt(3s, change)), "");
 }
 
 TEST(PollPrinter, IncompleteMeasurementIsNotHealthy) {
-    PollPrinter fetch(printerOptions(PollSubcommand::Fetch, false, false));
+    PollPrinter fetch(printerOptions(PollSubcommand::Members, false, false));
     fetch.handle(findingsRecord({}));
     endRound(fetch);
     EXPECT_TRUE(fetch.isHealthy());
@@ -110,7 +125,7 @@ TEST(PollPrinter, IncompleteMeasurementIsNotHealthy) {
         recordAt(1s, poller::PollerEvent(poller::FetchFailed{{}, "b", base::verbatim("refused")})));
     endRound(fetch);
     EXPECT_FALSE(fetch.isHealthy());
-    PollPrinter poll(printerOptions(PollSubcommand::Poll, false, false));
+    PollPrinter poll(printerOptions(PollSubcommand::Status, false, false));
     poll.handle(findingsRecord({}));
     poll.handle(
         recordAt(1s, poller::PollerEvent(poller::FetchFailed{{}, "", base::verbatim("refused")})));
@@ -126,14 +141,14 @@ TEST(PollPrinter, IncompleteMeasurementIsNotHealthy) {
 }
 
 TEST(PollPrinter, OneShotPrintsFindingsAtEnd) {
-    PollPrinter printer(printerOptions(PollSubcommand::Poll, true, false));
+    PollPrinter printer(printerOptions(PollSubcommand::Status, true, false));
     EXPECT_EQ(printer.handle(findingsRecord({makeFinding(diagnosis::Severity::Info)})), "");
     EXPECT_NE(endRound(printer).find("\"finding\""), std::string::npos);
     EXPECT_TRUE(printer.isHealthy());
 }
 
 TEST(PollPrinter, RecheckPrintsOnlyFindings) {
-    PollPrinter printer(printerOptions(PollSubcommand::Poll, true, false));
+    PollPrinter printer(printerOptions(PollSubcommand::Status, true, false));
     EXPECT_NE(printer.handle(viewRecord(poller::ReportedState::Alive)).find("\"member\""),
               std::string::npos);
     EXPECT_FALSE(printer.undecidedUntil());
@@ -147,19 +162,88 @@ TEST(PollPrinter, RecheckPrintsOnlyFindings) {
     EXPECT_NE(endRound(printer).find("\"finding\""), std::string::npos);
 }
 
-TEST(PollPrinter, GossipSamplingStreamsAndEndsWithTraffic) {
-    PollPrinter printer(printerOptions(PollSubcommand::SampleGossip, false, false));
-    EXPECT_EQ(
-        printer.handle(recordAt(1s, poller::PollerEvent(poller::PingCompleted{"a", {}, 1ms, {}}))),
-        "");
+TEST(PollPrinter, StatusShowsPingResultsInRttColumn) {
+    PollPrinter printer(printerOptions(PollSubcommand::Status, false, false));
+    printer.handle(verdictRecord(diagnosis::Verdict::Alive));
+    EXPECT_EQ(printer.handle(pingRecord("a", 1ms)), "");
+    EXPECT_EQ(printer.handle(pingRecord("b", std::nullopt)), "");
+    const std::string text = endRound(printer);
+    EXPECT_NE(text.find("AGREE  RTT"), std::string::npos) << text;
+    EXPECT_NE(text.find("2/2    1.0 ms"), std::string::npos) << text;
+    EXPECT_NE(text.find("2/2    no ack"), std::string::npos) << text;
+    EXPECT_TRUE(printer.isHealthy()) << "a lost ping alone is not a problem";
+}
+
+TEST(PollPrinter, TcpOnlyStatusHasNoRttColumn) {
+    PollProgramOptions options = printerOptions(PollSubcommand::Status, false, false);
+    options.tcpOnly = true;
+    PollPrinter printer(options);
+    printer.handle(verdictRecord(diagnosis::Verdict::Alive));
+    const std::string text = endRound(printer);
+    EXPECT_NE(text.find("AGREE  SINCE"), std::string::npos) << text;
+    EXPECT_EQ(text.find("RTT"), std::string::npos) << text;
+}
+
+TEST(PollPrinter, RttJitterDoesNotReprintTable) {
+    PollPrinter printer(printerOptions(PollSubcommand::Status, false, true));
+    printer.handle(verdictRecord(diagnosis::Verdict::Alive));
+    printer.handle(pingRecord("a", 1ms));
+    EXPECT_NE(endRound(printer).find("1.0 ms"), std::string::npos);
+    printer.handle(pingRecord("a", 25ms));
+    EXPECT_EQ(endRound(printer), "");
+    printer.handle(pingRecord("a", std::nullopt));
+    EXPECT_NE(endRound(printer).find("no ack"), std::string::npos);
+}
+
+TEST(PollPrinter, TracksPingResultsOfRespondingNodes) {
+    PollPrinter printer(printerOptions(PollSubcommand::Status, false, false));
+    printer.handle(viewRecord(poller::ReportedState::Alive));
+    EXPECT_EQ(printer.pingTargetCount(), 1u);
+    EXPECT_FALSE(printer.hasAllPingResults());
+    EXPECT_FALSE(printer.areAllPingsLost());
+    printer.handle(pingRecord("a", std::nullopt));
+    EXPECT_TRUE(printer.hasAllPingResults());
+    EXPECT_TRUE(printer.areAllPingsLost());
+    printer.handle(pingRecord("a", 1ms));
+    EXPECT_FALSE(printer.areAllPingsLost());
+}
+
+TEST(PollPrinter, OmitsGossipByDefault) {
+    PollPrinter text(printerOptions(PollSubcommand::Status, false, false));
+    EXPECT_EQ(text.handle(gossipRecord()), "");
+    endRound(text);
+    EXPECT_EQ(text.finish({}), "");
+    PollPrinter asJson(printerOptions(PollSubcommand::Status, true, true));
+    EXPECT_EQ(asJson.handle(gossipRecord()), "");
+    EXPECT_NE(asJson.handle(pingRecord("a", 1ms)).find(R"("event":"ping")"), std::string::npos);
+}
+
+TEST(PollPrinter, GossipOptionStreamsGossipAndEndsWithTraffic) {
+    PollProgramOptions options = printerOptions(PollSubcommand::Status, false, true);
+    options.printGossip = true;
+    PollPrinter printer(options);
+    EXPECT_NE(printer.handle(gossipRecord()).find("suspected  c by a"), std::string::npos);
+    EXPECT_EQ(printer.handle(pingRecord("a", 1ms)), "");
+    EXPECT_EQ(printer.handle(pingRecord("a", std::nullopt)), "");
+    EXPECT_EQ(printer.handle(findingsRecord({makeFinding()})), "");
+    EXPECT_NE(endRound(printer).find("Network partition"), std::string::npos);
+    EXPECT_NE(printer.finish({}).find(" traffic    "), std::string::npos);
+
+    options.json = true;
+    PollPrinter asJson(options);
+    EXPECT_NE(asJson.handle(gossipRecord()).find(R"("event":"gossip")"), std::string::npos);
+}
+
+TEST(FindingFeed, PrintsActiveAndResolvedFindingsAsText) {
+    const auto healthy = statusUpdate(makeStatus({})).status;
+    const auto partitioned = statusUpdate(std::vector{makeFinding()}).status;
+    const WallAnchor now{base::Instant(3s), {}};
     EXPECT_NE(
-        printer.handle(recordAt(1s, poller::PollerEvent(poller::PingCompleted{"a", {}, {}, {}})))
-            .find("no answer"),
+        formatFindingChanges(*healthy, *partitioned, now, /*json=*/false).find("Network partition"),
         std::string::npos);
-    EXPECT_NE(printer.handle(findingsRecord({makeFinding()})).find("Two islands."),
+    EXPECT_NE(formatFindingChanges(*partitioned, *healthy, now, /*json=*/false)
+                  .find("resolved: Network partition"),
               std::string::npos);
-    EXPECT_NE(printer.handle(findingsRecord({})).find("over: Two islands."), std::string::npos);
-    EXPECT_NE(printer.finish({}).find("cost"), std::string::npos);
 }
 
 TEST(PollPrinter, ListsUnresponsiveNodes) {

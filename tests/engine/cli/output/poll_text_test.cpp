@@ -14,7 +14,7 @@ bool mentions(const std::string& text, std::string_view part) {
 
 TEST(PollText, TableIsAlignedAndEscaped) {
     const std::string text = viewText(*makeView("a", poller::ReportedState::Suspect), "auto");
-    EXPECT_TRUE(mentions(text, "a at 10.0.0.1:7946 lists 2 members (99 bytes)")) << text;
+    EXPECT_TRUE(mentions(text, "a at 10.0.0.1:7946 lists 2 nodes (99 bytes)")) << text;
     EXPECT_TRUE(mentions(text, "NODE      ADDRESS        STATE    INCARNATION  TAGS")) << text;
     EXPECT_TRUE(mentions(text, "b\\x1b[2J  10.0.0.2:7946  suspect  3            role=db")) << text;
     EXPECT_FALSE(mentions(text, "\x1b"));
@@ -23,14 +23,18 @@ TEST(PollText, TableIsAlignedAndEscaped) {
 TEST(PollText, MarksPartialResponse) {
     poller::MemberView view = *makeView("a", poller::ReportedState::Alive);
     view.partial = true;
-    view.reason = base::verbatim("it broke off");
-    EXPECT_TRUE(mentions(viewText(view, "auto"), "partial: it broke off"));
+    view.reason = base::verbatim("connection closed");
+    EXPECT_TRUE(mentions(viewText(view, "auto"), "Incomplete response: connection closed"));
 }
 
 TEST(PollText, DiagnosisHasSummaryEvidenceAndAdvice) {
-    EXPECT_EQ(diagnosisText(test::makeEndpointDiagnosis(
-                  "10.0.0.1:7946", diagnosis::CauseCode::NothingListens, "Nothing listens.")),
-              "Nothing listens.\n    TCP: sent\n    TCP: got\n    bytes 0a00\n    -> Do it.\n");
+    diagnosis::EndpointDiagnosis finding = test::makeEndpointDiagnosis(
+        "10.0.0.1:7946", diagnosis::CauseCode::NothingListens, "Connection refused.");
+    finding.evidence = {base::verbatim("TCP: sent"), base::verbatim("TCP: received")};
+    finding.advice = base::verbatim("Check the port.");
+    EXPECT_EQ(diagnosisText(finding),
+              "Connection refused.\n    TCP: sent\n    TCP: received\n    Received bytes: 0a00\n"
+              "    -> Check the port.\n");
 }
 
 TEST(PollText, PrintsEachGossipMessageOnce) {
@@ -39,14 +43,14 @@ TEST(PollText, PrintsEachGossipMessageOnce) {
     gossip.node = "c";
     gossip.from = "a";
     gossip.sender = "b";
-    EXPECT_EQ(gossipText(gossip), "died       c says a, incarnation 0 (told by b)");
+    EXPECT_EQ(gossipText(gossip), "died       c, reported by a, incarnation 0 (via b)");
     gossip.from = "c";
-    EXPECT_EQ(gossipText(gossip), "left       c, incarnation 0 (told by b)");
+    EXPECT_EQ(gossipText(gossip), "left       c, incarnation 0 (via b)");
     gossip.kind = poller::GossipKind::Suspect;
     gossip.from = "a";
-    EXPECT_EQ(gossipText(gossip), "suspected  c by a, incarnation 0 (told by b)");
+    EXPECT_EQ(gossipText(gossip), "suspected  c by a, incarnation 0 (via b)");
     gossip.kind = poller::GossipKind::User;
-    EXPECT_EQ(gossipText(gossip), "message    0 bytes (told by b)");
+    EXPECT_EQ(gossipText(gossip), "message    0 bytes (via b)");
     gossip.isFirst = false;
     EXPECT_EQ(gossipText(gossip), "");
 }
@@ -54,7 +58,7 @@ TEST(PollText, PrintsEachGossipMessageOnce) {
 TEST(PollText, TrafficIncludesRetransmissions) {
     events::PollerMetrics cost;
     cost.gossip = 1;
-    EXPECT_TRUE(mentions(trafficText(cost), "1 retransmission used up"));
+    EXPECT_TRUE(mentions(trafficText(cost), "1 gossip retransmission consumed"));
 }
 
 }  // namespace

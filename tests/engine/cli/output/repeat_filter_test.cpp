@@ -43,11 +43,11 @@ TEST(RepeatFilter, SummarizesFloodWithCountAndLastLine) {
         ASSERT_EQ(log.feed(rejected(type)), "");
     }
     EXPECT_EQ(log.wait(9s), "");
-    EXPECT_NE(log.wait(1s).find("type 100000 is unknown (99998 more like it left out)\n"),
+    EXPECT_NE(log.wait(1s).find("type 100000 is unknown (similar lines suppressed: 99998)\n"),
               std::string::npos);
     EXPECT_EQ(log.wait(10s), "");
-    EXPECT_FALSE(log.lines.nextDue()) << "nothing is waited for any more";
-    EXPECT_NE(log.feed(rejected(7)), "") << "a new series begins";
+    EXPECT_FALSE(log.lines.nextDue()) << "no summary is pending";
+    EXPECT_NE(log.feed(rejected(7)), "") << "the first line of a new series is printed";
 }
 
 TEST(RepeatFilter, SuppressesOnlyEmptyOrFloodedMessages) {
@@ -67,7 +67,7 @@ TEST(RepeatFilter, SuppressesOnlyEmptyOrFloodedMessages) {
         text += log.feed(message);
     }
     EXPECT_EQ(std::count(text.begin(), text.end(), '\n'), 98);
-    EXPECT_NE(log.wait(10s).find("more like it left out"), std::string::npos);
+    EXPECT_NE(log.wait(10s).find("similar lines suppressed"), std::string::npos);
 }
 
 TEST(RepeatFilter, KeepsLinesFromOtherSources) {
@@ -75,8 +75,8 @@ TEST(RepeatFilter, KeepsLinesFromOtherSources) {
     EXPECT_NE(log.feed(rejected(1, 1)), "");
     EXPECT_NE(log.feed(rejected(1, 2)), "");
     events::EventRecord notice;
-    notice.event =
-        events::SessionNotice{events::SessionNotice::Severity::Info, base::verbatim("news")};
+    notice.event = events::SessionNotice{events::SessionNotice::Severity::Info,
+                                         base::verbatim("sample notice")};
     EXPECT_NE(log.feed(notice), "");
     EXPECT_NE(log.feed(notice), "");
 }
@@ -99,7 +99,8 @@ TEST(RepeatFilter, FlushesLastLineAtEnd) {
     log.feed(rejected(2));
     log.feed(rejected(3));
     const std::string line = log.lines.takeAll();
-    EXPECT_NE(line.find(R"("reason":"type 3 is unknown","leftOut":1})"), std::string::npos) << line;
+    EXPECT_NE(line.find(R"("reason":"type 3 is unknown","suppressed":1})"), std::string::npos)
+        << line;
 }
 
 }  // namespace

@@ -20,6 +20,7 @@ std::vector<json> lines(const std::string& text) {
     std::vector<json> all;
     std::istringstream in(text);
     for (std::string line; std::getline(in, line);) {
+        EXPECT_TRUE(line.starts_with(R"({"schema":1,)")) << line;
         all.push_back(json::parse(line));
         EXPECT_EQ(all.back()["at"], "1970-01-01T00:01:40.000Z");
     }
@@ -82,12 +83,12 @@ TEST(StatusJson, FindingIncludesCauseAndStartTime) {
     finding.since = base::Instant(7s);
     auto output = lines(findingJson(finding, kNow));
     ASSERT_EQ(output.size(), 1u);
-    EXPECT_EQ(output[0]["cause"], "split");
-    EXPECT_EQ(output[0]["kind"], "split");
+    EXPECT_EQ(output[0]["cause"], "partition");
+    EXPECT_EQ(output[0]["kind"], "partition");
     EXPECT_EQ(output[0]["severity"], "warning");
-    EXPECT_EQ(output[0]["text"], "Two islands.");
-    EXPECT_EQ(output[0]["evidence"], (json{"a sees a", "b sees b"}));
-    EXPECT_EQ(output[0]["advice"], "Join them.");
+    EXPECT_EQ(output[0]["text"], "Network partition");
+    EXPECT_EQ(output[0]["evidence"], (json{"Group 1: a", "Group 2: b"}));
+    EXPECT_EQ(output[0]["advice"], "Check the network.");
     EXPECT_EQ(output[0]["since"], "1970-01-01T00:01:37.000Z");
     EXPECT_EQ(output[0]["sinceBefore"], false);
     EXPECT_FALSE(output[0].contains("until"));
@@ -95,8 +96,8 @@ TEST(StatusJson, FindingIncludesCauseAndStartTime) {
     output = lines(findingJson(finding, kNow));
     ASSERT_EQ(output.size(), 2u);
     EXPECT_EQ(output[0]["until"], "1970-01-01T00:01:39.000Z");
-    EXPECT_EQ(output[1]["event"], "findingOver");
-    EXPECT_EQ(output[1]["cause"], "split");
+    EXPECT_EQ(output[1]["event"], "findingResolved");
+    EXPECT_EQ(output[1]["cause"], "partition");
 }
 
 TEST(StatusJson, ChangeIncludesTime) {
@@ -109,7 +110,7 @@ TEST(StatusJson, ChangeIncludesTime) {
     EXPECT_EQ(output["event"], "change");
     EXPECT_EQ(output["kind"], "died");
     EXPECT_EQ(output["node"], "db");
-    EXPECT_EQ(output["happened"], "1970-01-01T00:01:31.000Z");
+    EXPECT_EQ(output["occurredAt"], "1970-01-01T00:01:31.000Z");
     EXPECT_EQ(output["text"], "db died.");
 }
 

@@ -22,16 +22,25 @@ TEST(StatusText, PrintsCountsAndSortsBySeverity) {
         membersText(makeStatus({makeMember("a", {Verdict::Alive}),
                                 makeMember("b\x1b[2J", {Verdict::Dead}, 1, 1),
                                 makeMember("c", {Verdict::Alive, /*disputed=*/true, false}, 1, 2),
-                                makeMember("d", {Verdict::Alive, false, /*unread=*/true})}),
+                                makeMember("d", {Verdict::Alive, false, /*indirect=*/true})}),
                     kAnchor);
-    EXPECT_EQ(text.rfind("4 members: 2 alive, 1 dead, 1 disputed\n", 0), 0u) << text;
+    EXPECT_EQ(text.rfind("4 nodes: 2 alive, 1 dead, 1 disputed\n", 0), 0u) << text;
     const std::size_t dead = text.find("b\\x1b[2J  10.0.0.9:7946  dead");
     const std::size_t disputed = text.find("alive, disputed  1/2");
-    const std::size_t unread = text.find("alive, unread");
+    const std::size_t unverified = text.find("alive, unverified");
     EXPECT_LT(dead, disputed) << text;
-    EXPECT_LT(disputed, unread) << text;
-    EXPECT_LT(unread, text.find("a         10.0.0.9:7946  alive")) << text;
+    EXPECT_LT(disputed, unverified) << text;
+    EXPECT_LT(unverified, text.find("a         10.0.0.9:7946  alive")) << text;
     EXPECT_FALSE(containsText(text, "\x1b"));
+}
+
+TEST(StatusText, ShowsNoRttForDeadOrUnpingedNodes) {
+    const PingResults pings{{"dead", 1ms}};
+    for (const auto& member :
+         {makeMember("dead", {Verdict::Dead}), makeMember("unpinged", {Verdict::Alive})}) {
+        const std::string text = membersText(makeStatus({member}), kAnchor, &pings);
+        EXPECT_TRUE(containsText(text, "2/2    - ")) << text;
+    }
 }
 
 TEST(StatusText, ListsDisagreeingObservers) {
@@ -42,10 +51,10 @@ TEST(StatusText, ListsDisagreeingObservers) {
     };
     EXPECT_FALSE(containsText(
         membersText(status(poller::ReportedState::Alive, poller::ReportedState::Alive), kAnchor),
-        "alive for"));
+        "alive according to"));
     const std::string text =
         membersText(status(poller::ReportedState::Suspect, poller::ReportedState::Alive), kAnchor);
-    EXPECT_TRUE(containsText(text, "alive for b; suspect for a")) << text;
+    EXPECT_TRUE(containsText(text, "alive according to b; suspect according to a")) << text;
 }
 
 TEST(StatusText, MarksUnknownStartTime) {
@@ -57,14 +66,15 @@ TEST(StatusText, MarksUnknownStartTime) {
     EXPECT_TRUE(containsText(both, "since " + timeOfDay(kAnchor.wall).substr(0, 8))) << both;
     EXPECT_TRUE(containsText(both, "since before " + timeOfDay(kAnchor.wall).substr(0, 8))) << both;
     EXPECT_FALSE(containsText(membersText(makeStatus({found}), kAnchor), "since"))
-        << "at the first look it says nothing";
+        << "no start time is known after the first poll";
 }
 
 TEST(StatusText, PrintsFindingWithEvidenceAndAdvice) {
     const diagnosis::Finding finding = makeFinding();
-    EXPECT_EQ(findingsText(std::span(&finding, 1), kAnchor),
-              "warning split since " + timeOfDay(kAnchor.wall).substr(0, 8) +
-                  ": Two islands.\n    a sees a\n    b sees b\n    -> Join them.\n");
+    EXPECT_EQ(
+        findingsText(std::span(&finding, 1), kAnchor),
+        "warning partition since " + timeOfDay(kAnchor.wall).substr(0, 8) +
+            ": Network partition\n    Group 1: a\n    Group 2: b\n    -> Check the network.\n");
     EXPECT_EQ(findingsText({}, kAnchor), "");
 }
 

@@ -90,8 +90,9 @@ TEST(SimulateProgram, EndsWithOneJsonObject) {
     options.json = true;
     const std::string output = simulate(options).output;
     EXPECT_EQ(std::count(output.begin(), output.end(), '\n'), 1);
+    EXPECT_TRUE(output.starts_with(R"({"schema":1,)")) << output;
     for (const char* key : {"hash", "nodes", "virtualSeconds", "cpuSeconds", "peakBytes",
-                            "converged", "falseDeaths", "detectionMs", "messagesPerNode"}) {
+                            "converged", "falsePositives", "detectionMs", "messagesPerNode"}) {
         EXPECT_NE(output.find("\"" + std::string(key) + "\":"), std::string::npos) << output;
     }
 }
@@ -109,7 +110,7 @@ public:
 };
 
 TEST(SimulateProgram, FailedAssertionExitsWithOne) {
-    const ScriptFile script("nodes 3\nrun 5s\nexpect apart\n");
+    const ScriptFile script("nodes 3\nrun 5s\nexpect diverged\n");
     SimulateOptions options;
     options.script = script.path;
     const RunOutput run = simulate(options);
@@ -126,12 +127,12 @@ TEST(SimulateProgram, InvalidScriptExitsWithTwo) {
     options.script = "/nowhere/at/all.demo";
     const RunOutput run = simulate(options);
     EXPECT_EQ(run.code, 2);
-    EXPECT_NE(run.errors.find("cannot be read"), std::string::npos);
+    EXPECT_NE(run.errors.find("Cannot read /nowhere/at/all.demo"), std::string::npos);
 }
 
-TEST(SimulateProgram, RunsAdversaryForConsecutiveSeeds) {
+TEST(SimulateProgram, RunsChaosForConsecutiveSeeds) {
     SimulateOptions options;
-    options.adversary = true;
+    options.chaos = true;
     options.seed = 3;
     options.runs = 2;
     const RunOutput run = simulate(options);
@@ -167,12 +168,12 @@ TEST(SimulateProgram, ReplayVerifiesSavedHash) {
     std::string text = makeSavedRun();
     const RunOutput same = replayRun(text);
     EXPECT_EQ(same.code, 0) << same.output;
-    EXPECT_NE(same.output.find("the saved run came out the same"), std::string::npos);
+    EXPECT_NE(same.output.find("The replay matches the saved run"), std::string::npos);
 
     text.replace(text.find("kill n-0003\nend"), 11, "kill n-0002");
     const RunOutput other = replayRun(text);
     EXPECT_EQ(other.code, 1) << other.output;
-    EXPECT_NE(other.output.find("which it does not have any more"), std::string::npos);
+    EXPECT_NE(other.output.find("the replay differs from the saved run"), std::string::npos);
 
     const RunOutput unreadable = replayRun("swimscope run 1\nsing\n");
     EXPECT_EQ(unreadable.code, 2);

@@ -22,7 +22,7 @@ SimulationResult result() {
 TEST(SimulateReport, FormatsTextTable) {
     const std::string text = resultText(result());
     EXPECT_NE(text.find("converged        since 1.500 s\n"), std::string::npos) << text;
-    EXPECT_NE(text.find("detection        5.000 s median, 7.000 s for 99 %\n"), std::string::npos);
+    EXPECT_NE(text.find("detection time   5.000 s median, 7.000 s p99\n"), std::string::npos);
     EXPECT_NE(text.find("hash             00000000000000ab\n"), std::string::npos);
 }
 

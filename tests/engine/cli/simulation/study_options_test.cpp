@@ -17,19 +17,21 @@ TEST(StudyCommandLine, ParsesStudyAndFormat) {
     EXPECT_EQ(parsed.command->options.seed, 9u);
     EXPECT_TRUE(parsed.command->options.quick);
     EXPECT_EQ(parseStudyCommand({"swim"}).command->format, StudyCommand::Format::Text);
-    EXPECT_EQ(parseStudyCommand({"spread", "--json"}).command->format, StudyCommand::Format::Json);
+    EXPECT_EQ(parseStudyCommand({"dissemination", "--json"}).command->format,
+              StudyCommand::Format::Json);
 }
 
 TEST(StudyCommandLine, ParsesCauseAndMode) {
-    const auto parsed = parseStudyCommand(
-        {"diagnosis", "--cause", "split", "--contact", "tap", "--seed", "7", "--incidents", "30"});
+    const auto parsed = parseStudyCommand({"diagnosis", "--cause", "partition", "--mode", "observe",
+                                           "--seed", "7", "--incidents", "30"});
     ASSERT_TRUE(parsed.command);
     EXPECT_EQ(parsed.command->diagnosis.cause, diagnosis::CauseCode::Partition);
     EXPECT_EQ(parsed.command->diagnosis.mode, sim::AccessMode::Observe);
     EXPECT_EQ(parsed.command->diagnosis.seed, 7u);
     EXPECT_EQ(parsed.command->diagnosis.incidents, 30u);
     EXPECT_EQ(parseStudyCommand({"diagnosis", "--explain"}).command->diagnosis.incidents, 1u);
-    EXPECT_TRUE(parseStudyCommand({"diagnosis", "--cause", "quiet"}).command->diagnosis.quietOnly);
+    EXPECT_TRUE(
+        parseStudyCommand({"diagnosis", "--cause", "healthy"}).command->diagnosis.quietOnly);
 }
 
 TEST(StudyCommandLine, InvalidOptionsExitWithTwo) {
@@ -42,7 +44,7 @@ TEST(StudyCommandLine, InvalidOptionsExitWithTwo) {
                                                {"swim", "--cause", "dead"},
                                                {"diagnosis", "--csv"},
                                                {"diagnosis", "--cause", "x"},
-                                               {"diagnosis", "--contact", "x"}}) {
+                                               {"diagnosis", "--mode", "x"}}) {
         const auto parsed = parseStudyCommand(arguments);
         EXPECT_FALSE(parsed.command);
         EXPECT_EQ(parsed.exitCode, 2);

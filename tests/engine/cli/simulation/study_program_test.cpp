@@ -56,7 +56,7 @@ TEST(StudyProgram, FailsEarlyOnUnwritableSvgPath) {
     CapturedOutput output;
     CapturedOutput errors;
     EXPECT_EQ(runStudy(command, output.descriptor(), errors.descriptor()), 2);
-    EXPECT_NE(errors.text().find("/nowhere/at/all.svg cannot be written"), std::string::npos);
+    EXPECT_NE(errors.text().find("cannot write /nowhere/at/all.svg"), std::string::npos);
     EXPECT_TRUE(output.text().empty());
 }
 

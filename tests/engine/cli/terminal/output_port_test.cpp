@@ -58,7 +58,8 @@ TEST_P(OutputPortTo, BuffersWithoutLossForStuckReader) {
     }
     EXPECT_TRUE(got == sent);
     EXPECT_EQ(port.pending(), 0u);
-    EXPECT_EQ(fcntl(ends.fds[1], F_GETFL), flags) << "others may share the descriptor";
+    EXPECT_EQ(fcntl(ends.fds[1], F_GETFL), flags)
+        << "the descriptor may be shared with other processes";
 }
 
 TEST_P(OutputPortTo, SupportsNonBlockingDescriptor) {

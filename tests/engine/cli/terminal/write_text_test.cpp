@@ -46,7 +46,7 @@ TEST(WriteText, StopsWhenReaderIsGone) {
     std::signal(SIGPIPE, SIG_IGN);
     TextPipe pipe;
     ::close(std::exchange(pipe.ends[0], -1));
-    EXPECT_EQ(writeText(pipe.ends[1], "nobody hears this"), 0);
+    EXPECT_EQ(writeText(pipe.ends[1], "unread output"), 0);
     EXPECT_EQ(errno, EPIPE);
 }
 
@@ -58,7 +58,7 @@ TEST(WriteText, ReportsFullDisk) {
     ::close(full);
     char output[256];
     const ssize_t size = ::read(pipe.ends[0], output, sizeof output);
-    EXPECT_NE(std::string(output, static_cast<std::size_t>(size)).find("cannot be written"),
+    EXPECT_NE(std::string(output, static_cast<std::size_t>(size)).find("Cannot write output"),
               std::string::npos);
 }
 

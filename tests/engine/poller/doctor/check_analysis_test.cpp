@@ -34,8 +34,10 @@ TEST(CheckAnalysis, DetectsProtocolFromFirstBytes) {
     EXPECT_EQ(replyTo(raw("000012040000000000")), CheckReply::Http2);
     EXPECT_EQ(replyTo(raw("15030100020228")), CheckReply::Tls);
     EXPECT_EQ(replyTo(raw("0a0000002d01aabb")), CheckReply::Encrypted);
-    EXPECT_EQ(replyTo(raw("0a0000002d02aabb")), CheckReply::Garbage) << "no such block version";
-    EXPECT_EQ(replyTo(raw("0affffffff01aabb")), CheckReply::Garbage) << "longer than any stream";
+    EXPECT_EQ(replyTo(raw("0a0000002d02aabb")), CheckReply::Garbage)
+        << "unsupported encryption version";
+    EXPECT_EQ(replyTo(raw("0affffffff01aabb")), CheckReply::Garbage)
+        << "exceeds the TCP message size limit";
     EXPECT_EQ(replyTo(raw("2d45525220")), CheckReply::Text);
     EXPECT_EQ(replyTo(raw("0683a44a")), CheckReply::Truncated);
     EXPECT_EQ(replyTo(raw("ff00ff00")), CheckReply::Garbage);
@@ -130,7 +132,7 @@ TEST(CheckAnalysis, UsesTcpPingOnlyIfUdpIsInconclusive) {
     result.members = {{"a", result.address}};
     result.liveCount = 1;
     result.pingedName = "a";
-    EXPECT_FALSE(nextCheckRequest(result)) << "the pings may still be answered";
+    EXPECT_FALSE(nextCheckRequest(result)) << "the pings are still pending";
     result.pingsDone = true;
     EXPECT_EQ(nextCheckRequest(result), (CheckRequest{CheckKind::NamedPing, "a"}));
     result.namedPing.rtt = 1ms;

@@ -28,7 +28,7 @@ protected:
                 return open->id;
             }
         }
-        ADD_FAILURE() << "no stream was asked for";
+        ADD_FAILURE() << "no TCP connection was requested";
         return {};
     }
 };

@@ -24,7 +24,7 @@ TEST(EndpointChecker, EmitsOneResultPerCommand) {
         results += result != nullptr && result->id == 1 && result->final && result->ok;
     }
     EXPECT_EQ(results, 1u);
-    EXPECT_FALSE(peer.poller.deadline()) << "nothing is left to wait for";
+    EXPECT_FALSE(peer.poller.deadline()) << "no timer is pending";
 }
 
 TEST(EndpointChecker, StopCompletesPendingChecks) {

@@ -31,8 +31,9 @@ TEST(VersionRanges, IdentifiesIncompatibleNode) {
     const auto conflict = findConflictIn(view);
     ASSERT_TRUE(conflict);
     EXPECT_EQ(conflict->incompatibleNodes, std::vector<std::string>{"odd"});
-    EXPECT_EQ(conflict->description.english(),
-              "speaks application protocol 0 and understands 0, while the others meet in 2 to 5");
+    EXPECT_EQ(
+        conflict->description.english(),
+        "uses delegate protocol version 0 and supports 0, but the other nodes support 2 to 5");
 }
 
 TEST(VersionRanges, ChecksJoiningNode) {
@@ -42,11 +43,12 @@ TEST(VersionRanges, ChecksJoiningNode) {
     EXPECT_FALSE(findJoinVersionConflict(rows, kObserver));
     const auto conflict = findJoinVersionConflict(rows, {1, 5, 2, 0, 255, 0});
     ASSERT_TRUE(conflict);
-    EXPECT_EQ(
-        conflict->english(),
-        "speaks application protocol 0 and understands 0 to 255, while the others meet in 2 to 5");
+    EXPECT_EQ(conflict->english(),
+              "uses delegate protocol version 0 and supports 0 to 255, but the other nodes support "
+              "2 to 5");
     view.alive("odd").versions(kPlain);
-    EXPECT_FALSE(findJoinVersionConflict(view.build()->rows, kPlain)) << "nobody could join there";
+    EXPECT_FALSE(findJoinVersionConflict(view.build()->rows, kPlain))
+        << "the cluster already has a version conflict";
 }
 
 TEST(VersionRanges, DeadMemberWithoutVersionsConflicts) {
@@ -56,7 +58,7 @@ TEST(VersionRanges, DeadMemberWithoutVersionsConflicts) {
     const auto conflict = findConflictIn(view);
     ASSERT_TRUE(conflict);
     EXPECT_EQ(conflict->incompatibleCount, 2u);
-    EXPECT_EQ(conflict->description.english(), "names no protocol version at all");
+    EXPECT_EQ(conflict->description.english(), "advertises no protocol version");
 }
 
 TEST(VersionRanges, IgnoresRangeOfDeadMember) {

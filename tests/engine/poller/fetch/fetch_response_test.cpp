@@ -59,11 +59,11 @@ TEST(FetchResponse, ReportsMissingData) {
     IdentityCache identities;
     const FetchResponse rows = parseFetchResponse(body({node("a", 0)}, 1000000), identities, 7946);
     EXPECT_TRUE(rows.partial);
-    EXPECT_EQ(rows.reason, "999999 of 1000000 announced members did not come");
+    EXPECT_EQ(rows.reason, "999999 of 1000000 member list entries are missing");
     const FetchResponse state =
         parseFetchResponse(body({node("a", 0)}, 1, "hel", 5), identities, 7946);
     EXPECT_TRUE(state.partial);
-    EXPECT_EQ(state.reason, "the application's state is cut");
+    EXPECT_EQ(state.reason, "the application state is truncated");
     EXPECT_EQ(base::asText(state.userState), "hel");
 }
 
@@ -78,7 +78,7 @@ TEST(FetchResponse, EnforcesRowLimit) {
     const FetchResponse response = parseFetchResponse(bytes, identities, 7946);
     EXPECT_EQ(response.rows.size(), kMaxRows);
     EXPECT_TRUE(response.partial);
-    EXPECT_NE(response.reason.find("are not shown"), std::string::npos);
+    EXPECT_NE(response.reason.find("only the first"), std::string::npos);
 }
 
 TEST(FetchResponse, SkipsOnlyOversizedRows) {
@@ -94,7 +94,7 @@ TEST(FetchResponse, SkipsOnlyOversizedRows) {
     ASSERT_EQ(response.rows.size(), 2u);
     EXPECT_EQ(response.rows[0].name(), longest);
     EXPECT_TRUE(response.partial);
-    EXPECT_EQ(response.reason.text().substr(0, 25), "2 members are not shown: ");
+    EXPECT_EQ(response.reason, "2 nodes are omitted because their names or metadata are too long");
 }
 
 TEST(FetchResponse, EmptyInputIsPartial) {

@@ -161,7 +161,7 @@ TEST(MemberFetch, HungNodeIsReportedWithoutDelayingPeers) {
             EXPECT_LE(when - began, 500ms);
         } else if (const auto* silent = std::get_if<FetchFailed>(&event)) {
             EXPECT_EQ(silent->error, FetchError::Unresponsive);
-            EXPECT_EQ(silent->name, "n-0002") << "the others say who should be there";
+            EXPECT_EQ(silent->name, "n-0002") << "the name comes from the peers' member lists";
             EXPECT_LE(when - began, 3100ms);
         } else if (const auto* ping = std::get_if<PingCompleted>(&event)) {
             EXPECT_FALSE(ping->rtt);

@@ -44,7 +44,7 @@ TEST(PollActivity, DiscoversAllNodesFromOneSeed) {
     EXPECT_TRUE(last.done);
     EXPECT_EQ(last.known, 20u);
     EXPECT_EQ(last.answered, 20u);
-    EXPECT_EQ(result->text.text().substr(0, 26), "20 of 20 members answered ");
+    EXPECT_EQ(result->text.text().substr(0, 25), "20 of 20 nodes responded ");
 }
 
 TEST(PollActivity, ReadsLocalNodeWithoutTcp) {
@@ -81,7 +81,7 @@ TEST(PollActivity, BacksOffWhenIdleWithLocalNode) {
         polled.cluster.runFor(60s);
         return roundsDone(polled);
     };
-    EXPECT_GE(rounds(true), 9u) << "nobody else would tell";
+    EXPECT_GE(rounds(true), 9u) << "polling is the only source of updates";
     polled.poller().setLocalNode(localView->address, [&](base::Instant) { return localView; });
     EXPECT_LE(rounds(true), 4u);
     EXPECT_EQ(polled.all<PollProgress>().back().interval, 30s);
@@ -167,7 +167,7 @@ TEST(PollActivity, RepeatsRoundsUntilStopped) {
     const auto result = polled.result(id);
     ASSERT_TRUE(result);
     EXPECT_TRUE(result->ok);
-    EXPECT_NE(result->text.find("stopped after"), std::string::npos) << result->text;
+    EXPECT_NE(result->text.find("Polling stopped ("), std::string::npos) << result->text;
     polled.eventLog.clear();
     polled.cluster.runFor(60s);
     EXPECT_TRUE(polled.eventLog.empty());
@@ -189,12 +189,12 @@ TEST(PollActivity, ReportsReasonsWhenAllSeedsFail) {
     PolledCluster polled(convergedCluster(3));
     ASSERT_TRUE(polled.cluster.apply(sim::Kill{1}));
     const auto result =
-        polled.run(PollCluster{{polled.addressOf(1), "nobody-here", "10.0.0.2:nonsense"}, {}});
+        polled.run(PollCluster{{polled.addressOf(1), "unknown-host", "10.0.0.2:nonsense"}, {}});
     ASSERT_TRUE(result);
     EXPECT_FALSE(result->ok);
-    EXPECT_NE(result->text.find("nobody answered"), std::string::npos) << result->text;
+    EXPECT_NE(result->text.find("No node responded"), std::string::npos) << result->text;
     EXPECT_NE(result->text.find("connection refused"), std::string::npos) << result->text;
-    EXPECT_NE(result->text.find("nobody-here: the name has no address: host not found"),
+    EXPECT_NE(result->text.find("unknown-host: DNS lookup failed: host not found"),
               std::string::npos)
         << result->text;
     EXPECT_EQ(roundsDone(polled), 1u);
@@ -208,7 +208,7 @@ TEST(PollActivity, ResolvesHostNames) {
     EXPECT_TRUE(polled.run(FetchMembers{"n-0003:7946"})->ok);
     const auto unknown = polled.run(FetchMembers{"n-0099"});
     ASSERT_TRUE(unknown);
-    EXPECT_EQ(unknown->text, "n-0099: the name has no address: host not found");
+    EXPECT_EQ(unknown->text, "n-0099: DNS lookup failed: host not found");
 }
 
 }  // namespace

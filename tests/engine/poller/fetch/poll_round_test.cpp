@@ -137,10 +137,10 @@ TEST(PollRound, SummaryListsFailures) {
     PollRound round(7, 1, {});
     round.add({nodeAddress(1), ""});
     round.recordFailure(takeTargets(round)[0], base::verbatim("connection refused"));
-    round.addUnusable("nowhere.example", base::verbatim("the name has no address"));
-    EXPECT_EQ(round.summary({}).english(),
-              "nobody answered: 10.0.0.1:7946: connection refused; nowhere.example: the name has "
-              "no address");
+    round.addUnusable("nowhere.example", base::verbatim("DNS lookup failed"));
+    EXPECT_EQ(
+        round.summary({}).english(),
+        "No node responded: 10.0.0.1:7946: connection refused; nowhere.example: DNS lookup failed");
     EXPECT_FALSE(round.hasAnyResponse());
 }
 

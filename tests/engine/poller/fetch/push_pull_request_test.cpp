@@ -95,14 +95,18 @@ TEST(PushPullRequest, ReportsFailureReason) {
         std::vector<base::Bytes> localKeys;
     };
     const std::vector<FailureCase> failureCases = {
-        {"closed without a word", FetchError::Closed, "lab", {}, {}},
-        {"encrypted, and we have no key", FetchError::KeyMismatch, "", {test::testKey('A')}, {}},
-        {"none of our keys opens it",
+        {"closed without a response (missing or wrong label", FetchError::Closed, "lab", {}, {}},
+        {"is encrypted, but no gossip key is configured",
+         FetchError::KeyMismatch,
+         "",
+         {test::testKey('A')},
+         {}},
+        {"none of the configured gossip keys decrypts the response",
          FetchError::KeyMismatch,
          "",
          {test::testKey('A')},
          {test::testKey('B')}},
-        {"is not encrypted, and we have a key",
+        {"is not encrypted, but a gossip key is configured",
          FetchError::KeyMismatch,
          "",
          {},
@@ -151,8 +155,7 @@ TEST(PushPullRequest, StoppedProcessIsUnresponsive) {
     ASSERT_TRUE(polled.cluster.apply(sim::Pause{2}));
     const auto result = polled.run(FetchMembers{polled.addressOf(2)});
     ASSERT_TRUE(result);
-    EXPECT_NE(result->text.find("accepts connections and is unresponsive: not a byte within 10 s"),
-              std::string::npos)
+    EXPECT_NE(result->text.find("connected, but no response within 10 s"), std::string::npos)
         << result->text;
 }
 

@@ -32,7 +32,7 @@ TEST(GossipDeduplicator, CountsDistinctSenders) {
     EXPECT_EQ(other.senderCount, 2u);
     GossipReceived newer = suspicion(2, 2);
     deduplicator.record(newer);
-    EXPECT_TRUE(newer.isFirst) << "another incarnation is another message";
+    EXPECT_TRUE(newer.isFirst) << "a new incarnation is a new message";
 }
 
 TEST(GossipDeduplicator, HashSeparatesFields) {

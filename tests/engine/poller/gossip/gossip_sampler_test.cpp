@@ -33,7 +33,7 @@ TEST(GossipSampler, PingsLiveMembersInTurn) {
     }
     EXPECT_EQ(names.size(), 3u);
     EXPECT_LE(polled.poller().counters().datagramsSent - polled.all<PingCompleted>().size(), 1u)
-        << "one may be under way";
+        << "one ping may be in flight";
 }
 
 TEST(GossipSampler, StartsOnceMembersAreKnown) {
@@ -104,7 +104,8 @@ TEST(GossipSampler, CapturedGossipCanBeInjectedIntoNode) {
             return member && member->state == swim::State::Dead;
         },
         60s));
-    EXPECT_EQ(node.counters().messages, swim::Counters().messages) << "none was sent to it";
+    EXPECT_EQ(node.counters().messages, swim::Counters().messages)
+        << "the node received no messages directly";
 }
 
 TEST(GossipSampler, RetriesMissedPingOutOfOrder) {
@@ -122,7 +123,8 @@ TEST(GossipSampler, RetriesMissedPingOutOfOrder) {
     ASSERT_TRUE(polled.cluster.runUntil([&] { return misses() > 0; }, 30s));
     const std::size_t before = polled.all<PingCompleted>().size();
     ASSERT_TRUE(polled.cluster.runUntil([&] { return misses() > 3; }, 30s));
-    EXPECT_LT(polled.all<PingCompleted>().size() - before, 40u) << "a whole turn went by";
+    EXPECT_LT(polled.all<PingCompleted>().size() - before, 40u)
+        << "the retry waited for a full round";
 }
 
 TEST(GossipSampler, ReportsUserMessages) {
@@ -185,7 +187,7 @@ TEST(GossipSampler, RejectsMalformedGossip) {
     GossipSampler sampler(context);
     const base::Bytes junk{0xc1};
     EXPECT_FALSE(sampler.handleGossip({}, {}, wire::MessageType::Alive, junk))
-        << "nobody listens yet";
+        << "sampling has not started";
     sampler.handleCommand({}, 1, SampleGossip{});
     EXPECT_TRUE(sampler.handleGossip({}, {}, wire::MessageType::Alive, junk));
     ASSERT_EQ(context.events.size(), 1u);
@@ -213,7 +215,7 @@ TEST(DecodeGossip, DecodesAllFields) {
     gossip = decodeGossip(wire::MessageType::Dead, base::BytesView(deadMessage).subspan(1), reason);
     ASSERT_TRUE(gossip) << reason;
     EXPECT_EQ(gossip->kind, GossipKind::Dead);
-    EXPECT_EQ(gossip->from, gossip->node) << "a leave";
+    EXPECT_EQ(gossip->from, gossip->node) << "a graceful leave";
 }
 
 TEST(GossipSampler, NegativeRateStopsSampling) {

@@ -44,7 +44,9 @@ TEST(ConnectivityActivity, AllPairsAreReachableInHealthyCluster) {
     const auto result = polled.run(MeasureConnectivity{});
     ASSERT_TRUE(result);
     EXPECT_TRUE(result->ok);
-    EXPECT_EQ(result->text, "12 pairs reach each other, 0 do not, 0 helpers' answers are missing");
+    EXPECT_EQ(
+        result->text,
+        "Node pairs: 12 reachable, 0 unreachable, 0 unknown (no response from the source node)");
     const auto cells = matrix(polled);
     EXPECT_EQ(cells.size(), 12u);
     for (const auto& [pair, link] : cells) {
@@ -60,7 +62,9 @@ TEST(ConnectivityActivity, FailsIfNoMemberAcks) {
     const auto result = polled.run(MeasureConnectivity{});
     ASSERT_TRUE(result);
     EXPECT_FALSE(result->ok);
-    EXPECT_NE(result->text.find("no link can be measured"), std::string::npos) << result->text;
+    EXPECT_NE(result->text.find("Cannot measure connectivity: no node responds to pings"),
+              std::string::npos)
+        << result->text;
     EXPECT_TRUE(matrix(polled).empty());
 }
 
@@ -101,12 +105,12 @@ TEST(ConnectivityActivity, KilledNodeFailsAsTargetAndHelper) {
         } else if (pair.second == hostName(3)) {
             EXPECT_EQ(link.verdict, Verdict::Unreachable);
             ASSERT_TRUE(link.probeTimeout);
-            EXPECT_GE(*link.probeTimeout, 495ms) << "of the LAN profile";
+            EXPECT_GE(*link.probeTimeout, 495ms) << "LAN preset";
             EXPECT_LE(*link.probeTimeout, 505ms);
         } else {
             EXPECT_EQ(link.verdict, Verdict::Reachable);
         }
-        EXPECT_FALSE(link.oneWayDelivered) << "a direction to a dead node says nothing";
+        EXPECT_FALSE(link.oneWayDelivered) << "the direction is unknown for a dead node";
     }
 }
 
@@ -121,7 +125,7 @@ TEST(ConnectivityActivity, IdentifiesDirectionOfOneWayFailure) {
     const LinkProbed cut = cells.at({hostName(2), hostName(4)});
     const LinkProbed back = cells.at({hostName(4), hostName(2)});
     EXPECT_EQ(cut.verdict, Verdict::Unreachable);
-    EXPECT_EQ(back.verdict, Verdict::Unreachable) << "the ack has to pass the cut as well";
+    EXPECT_EQ(back.verdict, Verdict::Unreachable) << "the ack crosses the cut link too";
     EXPECT_EQ(cut.oneWayDelivered, std::optional(false));
     EXPECT_EQ(back.oneWayDelivered, std::optional(true));
     EXPECT_EQ(cells.at({hostName(1), hostName(4)}).verdict, Verdict::Reachable);
@@ -220,7 +224,7 @@ TEST(ConnectivityActivity, IgnoresUnrelatedPings) {
     PollerContext context(PollerOptions{}, wire::Security{}, /*seed=*/1);
     ConnectivityActivity activity(context);
     wire::Ping ping;
-    ping.node = "somebody";
+    ping.node = "other-node";
     EXPECT_FALSE(activity.handlePing({}, {}, ping));
     ping.node = "swimscope-link-99999999999999999999x";
     EXPECT_TRUE(activity.handlePing({}, {}, ping));

@@ -59,7 +59,8 @@ TEST_F(LinkMembersTest, MeasuresRttOfLiveMembersInTurn) {
     EXPECT_TRUE(members.handleAck(now + 30ms, wire::Ack{second[0], {}}));
     EXPECT_TRUE(members.isDone());
     EXPECT_FALSE(members.deadline());
-    EXPECT_FALSE(members.handleAck(now + 40ms, wire::Ack{second[0], {}})) << "it was taken";
+    EXPECT_FALSE(members.handleAck(now + 40ms, wire::Ack{second[0], {}}))
+        << "the ack was already handled";
 }
 
 TEST_F(LinkMembersTest, GivesUpAfterThreePings) {

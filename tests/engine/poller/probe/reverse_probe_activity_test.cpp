@@ -36,7 +36,7 @@ TEST(ReverseProbe, ReportsNameAddressAndProbeRate) {
         EXPECT_EQ(probe.advertisedAddress, probe.source);
         EXPECT_FALSE(probe.restarted);
         ASSERT_TRUE(probe.probeTimeout);
-        EXPECT_NEAR(base::toMilliseconds(*probe.probeTimeout), 500, 5) << "of the LAN profile";
+        EXPECT_NEAR(base::toMilliseconds(*probe.probeTimeout), 500, 5) << "LAN preset";
     }
     EXPECT_EQ(names.size(), 4u);
     const auto last = polled.all<ReverseProbeReceived>().back();
@@ -58,7 +58,7 @@ TEST(ReverseProbe, ExcludesRequestedPingsFromProbeRate) {
     }
     ASSERT_GT(count, 5);
     EXPECT_GE(sum / count, 0.7);
-    EXPECT_LE(sum / count, 1.3) << "one probe a second in the LAN profile";
+    EXPECT_LE(sum / count, 1.3) << "the LAN preset probes once per second";
 }
 
 TEST(ReverseProbe, DetectsRestart) {
@@ -105,7 +105,7 @@ TEST(ReverseProbe, IgnoresUnrelatedPings) {
     PollerContext context(reverseProbeOptions(), wire::Security{}, /*seed=*/1);
     ReverseProbeActivity activity(context);
     wire::Ping ping;
-    ping.node = "somebody";
+    ping.node = "other-node";
     EXPECT_FALSE(activity.handlePing({}, {}, ping));
     ping.node = "swimscope-pulse-12";
     EXPECT_TRUE(activity.handlePing({}, {}, ping));

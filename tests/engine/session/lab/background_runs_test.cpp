@@ -38,8 +38,7 @@ TEST(BackgroundRuns, ComparisonRewindsWithMainRun) {
 
 TEST(BackgroundRuns, RejectsInvalidComparison) {
     LabHarness lab;
-    EXPECT_EQ(lab.control(CompareWith{{{"nonsense", "1"}}}).text,
-              "there is no option \"nonsense\"");
+    EXPECT_EQ(lab.control(CompareWith{{{"nonsense", "1"}}}).text, "unknown option \"nonsense\"");
     const auto same = lab.control(CompareWith{{{"timing", "local"}}});
     EXPECT_FALSE(same.ok);
     EXPECT_FALSE(lab.lab->frame()->comparison);

@@ -31,7 +31,7 @@ TEST_F(LabDecisionLogTest, ExplainsDecisionsInOrder) {
     EXPECT_EQ((*steps)[0].observer, 4u);
     EXPECT_EQ((*steps)[1].observer, 5u);
     EXPECT_EQ((*steps)[1].explanation.rule, sim::Rule::LocalHealth);
-    EXPECT_EQ(explainSteps(), steps) << "shared while nothing changes";
+    EXPECT_EQ(explainSteps(), steps) << "unchanged steps must be shared";
 }
 
 TEST_F(LabDecisionLogTest, IgnoresUserMessages) {

@@ -20,7 +20,7 @@ protected:
         ASSERT_TRUE(lab.eventually([](const LabFrame& frame) {
             return frame.externalNodes->lastPolled.size() == 1 &&
                    frame.externalNodes->lastPolled.contains(4);
-        })) << "its table is read";
+        })) << "the external node was not polled";
     }
     /// Waits until the external node reports `subject` in the given state.
     bool externalReports(sim::HostId subject, swim::State state) {

@@ -74,15 +74,16 @@ TEST(LabFrameBuilderTest, DistinguishesHostsWithSameName) {
     scene.advanceTo(12);
     for (const sim::HostId viewpoint : {sim::HostId{1}, sim::kNoHost}) {
         const auto frame = scene.frame(viewpoint);
-        EXPECT_EQ(frame->nodes[2].reportedState, swim::State::Alive) << "the first has the name";
-        EXPECT_EQ(frame->nodes[8].reportedState, std::nullopt) << "nobody lists the twin";
+        EXPECT_EQ(frame->nodes[2].reportedState, swim::State::Alive)
+            << "the original node has the name";
+        EXPECT_EQ(frame->nodes[8].reportedState, std::nullopt) << "no node lists the twin";
     }
     scene.apply(sim::Kill{3});
     scene.advanceTo(90);
     for (const sim::HostId viewpoint : {sim::HostId{1}, sim::kNoHost}) {
         const auto frame = scene.frame(viewpoint);
         EXPECT_NE(frame->nodes[2].reportedState, swim::State::Alive)
-            << "it was killed and forgotten";
+            << "the node was killed and reaped";
         EXPECT_EQ(frame->nodes[8].reportedState, swim::State::Alive) << "the twin has the name now";
     }
 }
@@ -102,7 +103,7 @@ TEST(LabFrameBuilderTest, IncludesSuspicionDeadline) {
             return;
         }
     }
-    FAIL() << "nobody suspected n-0003";
+    FAIL() << "no node suspected n-0003";
 }
 
 TEST(LabFrameBuilderTest, AllNodesViewpointShowsMajority) {
@@ -123,7 +124,7 @@ TEST(LabFrameBuilderTest, AllNodesViewpointShowsMajority) {
 
 constexpr std::string_view kRotation =
     "nodes 8\nseed 7\ntiming local\nstart converged\n"
-    "secret ffffffffffffffffffffffffffffffff\n"
+    "gossip-key ffffffffffffffffffffffffffffffff\n"
     "at 3s key add n-0005 11111111111111111111111111111111\n"
     "at 3s key add n-0002 77777777777777777777777777777777\n"
     "at 5s key use n-0005 11111111111111111111111111111111\n"
@@ -142,7 +143,7 @@ TEST(LabFrameBuilderTest, NumbersKeysInOrderOfAddition) {
     scene.advanceTo(8);
     EXPECT_EQ(keys(5), (sim::LabKeys{2, {2}}));
     scene.advanceTo(10);
-    EXPECT_EQ(keys(5), sim::LabKeys{}) << "what does not run writes nothing";
+    EXPECT_EQ(keys(5), sim::LabKeys{}) << "a stopped node has no keys";
 }
 
 TEST(LabFrameBuilderTest, SeekRestoresEarlierKeys) {

@@ -107,7 +107,7 @@ TEST_F(VerdictCalculatorTest, StaysDisputedAfterReaping) {
     tally.markUnlisted(2, kSubject);
     EXPECT_TRUE(evaluate(/*isRunning=*/true).disputed);
     marks.push_back({base::Instant(std::chrono::seconds(58)), 0, sim::MarkKind::Died, kSubject, 1});
-    EXPECT_FALSE(evaluate(/*isRunning=*/true).disputed) << "this may be news on its way";
+    EXPECT_FALSE(evaluate(/*isRunning=*/true).disputed) << "the update may still be spreading";
 }
 
 TEST_F(VerdictCalculatorTest, ReapedNodeKeepsLastVerdict) {
@@ -121,12 +121,12 @@ TEST_F(VerdictCalculatorTest, ReapedNodeKeepsLastVerdict) {
 }
 
 TEST_F(FramePartsTest, SingleObserverDecidesForNewNode) {
-    ASSERT_TRUE(cluster->apply(sim::AddHost{"guest", {}}));
-    const sim::HostId external = cluster->find("guest");
+    ASSERT_TRUE(cluster->apply(sim::AddHost{"external", {}}));
+    const sim::HostId external = cluster->find("external");
     sim::LabJournal notes(*cluster);
     notes.handleHostStarted(external);
     swim::Member member;
-    member.identity = swim::Identity::create({"guest", cluster->addressOf(external)});
+    member.identity = swim::Identity::create({"external", cluster->addressOf(external)});
     const auto evaluate = [&] {
         return VerdictCalculator(notes.stateTally(), notes.marks(), /*running=*/3, cluster->now())
             .verdictFor(external, /*isRunning=*/false);
@@ -135,7 +135,7 @@ TEST_F(FramePartsTest, SingleObserverDecidesForNewNode) {
     EXPECT_EQ(evaluate().verdict, diagnosis::Verdict::Alive);
     notes.handleEvent(1, swim::Died{member, "n-0001"});
     EXPECT_EQ(evaluate().verdict, diagnosis::Verdict::Dead)
-        << "who has never heard of it does not say that it lives";
+        << "a node that never listed it must not count as reporting it alive";
 }
 
 TEST(FrameParts, RelistedMemberIsNoLongerReaped) {

@@ -24,7 +24,7 @@ TEST(LabCommandHandler, RejectsInvalidCommands) {
 TEST(LabCommandHandler, AppliesSessionCommandsAtViewpoint) {
     LabHarness lab;
     ASSERT_TRUE(lab.control(SetViewpoint{2}).ok);
-    EXPECT_EQ(lab.execute(MembersCommand{}).text, "8 members");
+    EXPECT_EQ(lab.execute(MembersCommand{}).text, "8 nodes");
     EXPECT_TRUE(lab.execute(HealthCommand{}).ok);
     EXPECT_EQ(lab.execute(SetMetaCommand{base::toBytes("rack=1")}).text, "meta n-0002 rack=1");
     EXPECT_TRUE(lab.execute(SendCommand{"n-0003", base::toBytes("hello")}).ok);
@@ -35,7 +35,7 @@ TEST(LabCommandHandler, AppliesSessionCommandsAtViewpoint) {
     EXPECT_TRUE(lab.execute(LeaveCommand{}).ok);
     ASSERT_TRUE(lab.control(SetViewpoint{sim::kNoHost}).ok);
     EXPECT_FALSE(lab.execute(LeaveCommand{}).ok);
-    EXPECT_EQ(lab.execute(MembersCommand{}).text, "8 members");
+    EXPECT_EQ(lab.execute(MembersCommand{}).text, "8 nodes");
 }
 
 TEST(LabCommandHandler, InspectsAndDropsInFlightMessage) {

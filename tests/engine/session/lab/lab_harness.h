@@ -103,8 +103,9 @@ private:
             const auto* result = find<swim::CommandResult>(candidate);
             return result && result->id == id && result->final;
         });
-        return report ? *find<swim::CommandResult>(*report)
-                      : swim::CommandResult{id, true, false, base::verbatim("never answered"), {}};
+        return report
+                   ? *find<swim::CommandResult>(*report)
+                   : swim::CommandResult{id, true, false, base::verbatim("no result received"), {}};
     }
     void collect() {
         events::EventBatch batch;

@@ -71,7 +71,7 @@ TEST(LabSession, SavedRunReplaysIdentically) {
     ASSERT_TRUE(lab.control(SeekTime{atSecond(2)}).ok);
     ASSERT_TRUE(lab.control(ApplyAction{sim::Fault(sim::Kill{3})}).ok);
     ASSERT_TRUE(lab.control(SeekTime{atSecond(15)}).ok);
-    ASSERT_TRUE(lab.control(RenameBranch{1, "the third dies"}).ok);
+    ASSERT_TRUE(lab.control(RenameBranch{1, "kill third node"}).ok);
     std::string text;
     ASSERT_TRUE(lab.control(SaveRun{[&text](std::string saved) { text = std::move(saved); }}).ok);
     const auto hash = lab.awaitFrameAt(atSecond(15))->hash;
@@ -82,12 +82,12 @@ TEST(LabSession, SavedRunReplaysIdentically) {
     ASSERT_TRUE(opened.lab) << opened.error;
     EXPECT_TRUE(opened.awaitReport([](const events::EventRecord& report) {
         const auto* notice = std::get_if<events::SessionNotice>(&report.event);
-        return notice && notice->text.text().starts_with("the saved run came out as it did");
+        return notice && notice->text.text().starts_with("The replay matches the saved run");
     }));
     const auto settled = opened.awaitFrameAt(atSecond(15));
     EXPECT_EQ(settled->hash, hash);
     ASSERT_EQ(settled->branches->size(), 1u);
-    EXPECT_EQ(settled->branches->front().name, "the third dies");
+    EXPECT_EQ(settled->branches->front().name, "kill third node");
 }
 
 TEST(LabSession, ReportsHashMismatchInSavedRun) {
@@ -106,7 +106,7 @@ TEST(LabSession, ScriptErrorIncludesLineNumber) {
     settings.script = "nodes 4\nsing\n";
     EXPECT_TRUE(LabHarness(settings).error.starts_with("line 2: "));
     settings.script = "nodes 20000\n";
-    EXPECT_EQ(LabHarness(settings).error, "a lab has at most 10000 nodes");
+    EXPECT_EQ(LabHarness(settings).error, "a lab supports at most 10000 nodes");
 }
 
 }  // namespace

@@ -64,7 +64,7 @@ TEST_F(LiveLabActions, MetadataUpdateReachesPeers) {
 
 TEST_F(LiveLabActions, AddingKeyKeepsUnencryptedClusterAlive) {
     EXPECT_TRUE(lab.apply(sim::RotateKey{1, sim::RotateKey::Step::Add, base::Bytes(16, 1)}).ok)
-        << "asked for; the node's own rules decide";
+        << "the action is accepted even if the node rejects the key";
     EXPECT_TRUE(
         lab.eventually([](const LabFrame& frame) { return LiveLabHarness::allAlive(frame); }));
 }

@@ -45,7 +45,7 @@ TEST(LiveCluster, ExternalNodeJoinsAndIsDisplayed) {
             return std::any_of(
                 now.messages.begin(), now.messages.end(),
                 [](const LabMessage& message) { return message.from == 4 && message.to != 0; });
-        })) << "what it sends is seen in flight";
+        })) << "packets from the external node must be shown in flight";
     }
     // The external node left gracefully when its session was destroyed.
     EXPECT_TRUE(lab.eventually(

@@ -28,7 +28,7 @@ TEST_F(LiveLabCommandHandlerTest, RejectsPlaybackCommands) {
     EXPECT_FALSE(lab.control(SwitchBranch{1}).ok);
     const swim::CommandResult saved = lab.control(SaveRun{});
     EXPECT_FALSE(saved.ok);
-    EXPECT_NE(saved.text.find("real time"), std::string::npos);
+    EXPECT_NE(saved.text.find("saving are available only in a simulation"), std::string::npos);
 }
 
 TEST_F(LiveLabCommandHandlerTest, ExternalNodeCanBeIsolatedButNotStopped) {
@@ -52,7 +52,7 @@ TEST_F(LiveLabCommandHandlerTest, ExternalNodeCanBeIsolatedButNotStopped) {
           sim::Fault(sim::LeaveGracefully{4})}) {
         const swim::CommandResult refused = lab.apply(fault);
         EXPECT_FALSE(refused.ok);
-        EXPECT_NE(refused.text.find("outsider is a program from outside"), std::string::npos);
+        EXPECT_NE(refused.text.find("outsider is an external node"), std::string::npos);
     }
     EXPECT_FALSE(lab.control(SetViewpoint{4}).ok);
     ASSERT_TRUE(lab.apply(sim::Partition{{{4}}}).ok);
@@ -69,9 +69,9 @@ TEST_F(LiveLabCommandHandlerTest, ExternalNodeCanBeIsolatedButNotStopped) {
 }
 
 TEST_F(LiveLabCommandHandlerTest, AppliesSessionCommandsAtViewpoint) {
-    EXPECT_FALSE(lab.execute(LeaveCommand{}).ok) << "everybody cannot leave";
+    EXPECT_FALSE(lab.execute(LeaveCommand{}).ok) << "leave requires a single node as the viewpoint";
     ASSERT_TRUE(lab.control(SetViewpoint{1}).ok);
-    EXPECT_EQ(lab.execute(MembersCommand{}).text, "3 members");
+    EXPECT_EQ(lab.execute(MembersCommand{}).text, "3 nodes");
     EXPECT_TRUE(lab.execute(HealthCommand{}).ok);
     EXPECT_TRUE(lab.execute(PingCommand{"n-0002"}).ok);
     EXPECT_TRUE(lab.execute(JoinCommand{{"n-0002"}}).ok);
@@ -79,7 +79,7 @@ TEST_F(LiveLabCommandHandlerTest, AppliesSessionCommandsAtViewpoint) {
     EXPECT_FALSE(lab.execute(KeysCommand{}).ok);
     EXPECT_FALSE(lab.execute(KillNodeCommand{"nobody"}).ok);
     EXPECT_TRUE(lab.execute(KillNodeCommand{"n-0001"}).ok);
-    EXPECT_FALSE(lab.execute(HealthCommand{}).ok) << "it does not run";
+    EXPECT_FALSE(lab.execute(HealthCommand{}).ok) << "the node is not running";
     EXPECT_TRUE(lab.execute(RestartNodeCommand{"n-0001"}).ok);
 }
 

@@ -40,13 +40,14 @@ TEST(LiveLabEngine, ScriptMayOnlyDescribeCluster) {
     settings.script += "at 1s kill n-0001\n";
     EXPECT_NE(labError(settings), "");
     settings.script = "nodes 61\n";
-    EXPECT_EQ(labError(settings), "a live lab has at most 60 nodes of its own");
+    EXPECT_EQ(labError(settings), "a live lab supports at most 60 nodes, excluding external nodes");
 }
 
 TEST(LiveLabEngine, RejectsSavedRunAndUnknownApp) {
     LabSettings settings = liveLabSettings();
     settings.app = "klingon";
-    EXPECT_EQ(labError(settings), "a live lab speaks plain or serf, not klingon");
+    EXPECT_EQ(labError(settings),
+              "invalid application \"klingon\": a live lab supports plain or serf");
     settings = liveLabSettings();
     settings.savedRun = "anything";
     EXPECT_NE(labError(settings), "");

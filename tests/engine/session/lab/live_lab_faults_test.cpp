@@ -37,7 +37,7 @@ protected:
 TEST_F(LiveLabFaults, KilledNodeIsDetectedAndRestarts) {
     ASSERT_TRUE(lab.apply(sim::Kill{2}).ok);
     EXPECT_TRUE(awaitActualState(2, HostStatus::Killed));
-    EXPECT_NE(applyError(sim::Kill{2}), "") << "it does not run";
+    EXPECT_NE(applyError(sim::Kill{2}), "") << "the node is not running";
     EXPECT_TRUE(awaitReported(2, swim::State::Suspect));
     EXPECT_TRUE(awaitReported(2, swim::State::Dead));
     const base::Endpoint before = (*lab.lab->frame()->identities)[1].address;
@@ -137,7 +137,7 @@ TEST_F(LiveLabFaults, SlowNodeIsMarkedSlow) {
 }
 
 TEST_F(LiveLabFaults, RejectsFaultOnUnknownNode) {
-    EXPECT_EQ(applyError(sim::Kill{9}), "there is no node 9");
+    EXPECT_EQ(applyError(sim::Kill{9}), "node 9 does not exist");
     EXPECT_NE(applyError(sim::Cut{1, 9, false}), "");
     EXPECT_NE(applyError(sim::Partition{{{1, 9}}}), "");
     EXPECT_NE(applyError(sim::SetLoss{{9, 1}, 0.5}), "");

@@ -72,7 +72,7 @@ TEST_F(LiveHostTest, KilledHostRestartsAtSameAddress) {
     const base::Endpoint address = b.address();
     b.kill();
     EXPECT_FALSE(b.isRunning());
-    EXPECT_FALSE(net::Sockets::bind(loop, address)) << "somebody else takes its port meanwhile";
+    EXPECT_FALSE(net::Sockets::bind(loop, address)) << "the port must stay reserved";
     EXPECT_TRUE(runUntil([this] { return reportedState(a, "b") == swim::State::Dead; }));
     ASSERT_TRUE(b.bind(address));
     b.start();

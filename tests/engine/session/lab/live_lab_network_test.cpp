@@ -87,7 +87,7 @@ TEST_F(LiveNetworkTest, CutIsOneWay) {
 
 TEST_F(LiveNetworkTest, LabPacketsAreEvaluatedAtSender) {
     network().cut(kOtherLabNode, kLabNode);
-    EXPECT_FALSE(receive(17947).lost) << "the sender's gate has let it through";
+    EXPECT_FALSE(receive(17947).lost) << "the packet was already evaluated at the sender";
     EXPECT_EQ(sent, 0u);
 }
 
@@ -139,7 +139,7 @@ TEST_F(LiveNetworkTest, CallerMayUseDifferentLocalAddress) {
 TEST_F(LiveNetworkTest, IsolationCoversAllSocketsOfNode) {
     EXPECT_FALSE(receive(50123).lost);
     network().partition({{kSerf}});
-    EXPECT_TRUE(receive(50123).lost) << "its watcher asks from a port of its own";
+    EXPECT_TRUE(receive(50123).lost) << "the node's poller uses a separate port";
     EXPECT_TRUE(send(50123).lost);
     EXPECT_TRUE(live.inFlight(now).empty());
     EXPECT_FALSE(send(17947).lost);
@@ -175,7 +175,7 @@ TEST_F(LiveNetworkOnLan, IsolationAffectsOnlyOneHost) {
         EXPECT_TRUE(receivesFrom(lanAddress(3, port))) << port;
         EXPECT_TRUE(isServed(lanAddress(3, port))) << port;
     }
-    EXPECT_TRUE(isServed(lanAddress(4, 50123))) << "a newcomer";
+    EXPECT_TRUE(isServed(lanAddress(4, 50123))) << "a new host must be served";
 }
 
 TEST_F(LiveNetworkOnLan, DoesNotIdentifyNewHostByPort) {

@@ -39,9 +39,9 @@ TEST(MessageParts, SplitsPingWithPiggybackedGossip) {
 TEST(MessageParts, MarksGarbageAsUnreadable) {
     const auto parts = decodeMessageParts(base::toBytes("\x07\xff\xff"), {});
     ASSERT_FALSE(parts.empty());
-    EXPECT_EQ(parts[0].kind.english(), "unreadable");
+    EXPECT_EQ(parts[0].kind.english(), "malformed");
     EXPECT_TRUE(decodeMessageParts({}, {}).empty() ||
-                decodeMessageParts({}, {})[0].kind.english() == "unreadable");
+                decodeMessageParts({}, {})[0].kind.english() == "malformed");
 }
 
 }  // namespace

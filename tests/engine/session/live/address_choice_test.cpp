@@ -44,7 +44,7 @@ TEST(AddressChoice, MatchesIpFamilyOfCluster) {
               at("[fd00::7]:5"));
     EXPECT_EQ(chooseAddress(at("[::]:5"), {}, {ip("10.0.0.1"), ip("fe80::1")}, true, there).address,
               at("[::1]:5"))
-        << "its address is still to come";
+        << "the host has no routable IPv6 address yet";
 }
 
 TEST(AddressChoice, NoteListsAlternativeAddresses) {

@@ -63,11 +63,10 @@ TEST(AddressLookup, QueriesOnlyMembersWithoutAddressAtLimitedRate) {
     AddressLookup lookup(1);
     EXPECT_TRUE(lookup.update(makeDeadStatus({"b", "c", "placed"})));
     EXPECT_EQ(lookup.count(), 2u);
-    EXPECT_TRUE(lookup.takeDueQueries(kQueryTime, kSelf).empty())
-        << "nobody has answered who could be asked";
+    EXPECT_TRUE(lookup.takeDueQueries(kQueryTime, kSelf).empty()) << "no agent has responded yet";
     lookup.setResponder(makeAgentView({"b", "placed"}));
     const auto queries = lookup.takeDueQueries(kQueryTime, kSelf);
-    ASSERT_EQ(queries.size(), 1u) << "an agent was asked about somebody whom it does not list";
+    ASSERT_EQ(queries.size(), 1u) << "an agent is queried only about nodes that it lists";
     EXPECT_EQ(queries[0].address, kAgent);
     lookup.update(makeDeadStatus({"b", "c", "placed"}));
     EXPECT_TRUE(lookup.takeDueQueries(kQueryTime + kLookupRetry - 1ms, kSelf).empty());
@@ -81,8 +80,8 @@ TEST(AddressLookup, ReturnsAddressFromResponse) {
     ASSERT_TRUE(found);
     EXPECT_EQ(found->name, "b");
     EXPECT_EQ(found->address, kFailedAddress);
-    EXPECT_FALSE(lookup.handleResponse(makeResponse("b"))) << "it was found before";
-    EXPECT_FALSE(lookup.handleResponse(makeResponse("x"))) << "nobody misses it";
+    EXPECT_FALSE(lookup.handleResponse(makeResponse("b"))) << "the address is already known";
+    EXPECT_FALSE(lookup.handleResponse(makeResponse("x"))) << "the node is not being looked up";
 }
 
 TEST(AddressLookup, DoesNotQueryPlainCluster) {

@@ -17,7 +17,7 @@ TEST_F(Commands, MembersReportsListingThenResult) {
     ASSERT_TRUE(session.awaitNode<swim::Joined>("solo"));
     const swim::CommandResult result = session.execute(MembersCommand{});
     EXPECT_TRUE(result.ok);
-    EXPECT_EQ(result.text, "1 member: 1 alive");
+    EXPECT_EQ(result.text, "1 node: 1 alive");
     const auto* listing = session.awaitEvent<events::MemberListing>();
     ASSERT_TRUE(listing);
     EXPECT_EQ(listing->id, result.id);
@@ -33,7 +33,7 @@ TEST_F(Commands, CommandIdsIncreaseFromOne) {
 }
 
 TEST_F(Commands, HealthReportsScore) {
-    EXPECT_EQ(session.execute(HealthCommand{}).text, "health score 0 (healthy)");
+    EXPECT_EQ(session.execute(HealthCommand{}).text, "Health score: 0 (healthy)");
 }
 
 TEST_F(Commands, HealthReportsAllCounters) {
@@ -55,10 +55,11 @@ TEST_F(Commands, PingsExplicitAddress) {
 
 TEST_F(Commands, ChangesVerificationAndAddsFirstKey) {
     EXPECT_EQ(session.execute(VerifyCommand{false, false}).text,
-              "plaintext is accepted, what we send is not encrypted, once there is a key");
+              "Incoming plaintext: accepted, outgoing traffic: not encrypted (takes effect when a "
+              "key is installed)");
     EXPECT_TRUE(session.execute(KeysCommand{KeysCommand::Action::Add, base::Bytes(16, 7)}).ok);
     EXPECT_EQ(session.execute(VerifyCommand{true, true}).text,
-              "plaintext is refused, what we send is encrypted");
+              "Incoming plaintext: rejected, outgoing traffic: encrypted");
 }
 
 TEST_F(Commands, FailsForUnknownNode) {
@@ -94,7 +95,7 @@ struct SerfCommands : testing::Test {
         return settings;
     }
     SerfCommands() { EXPECT_TRUE(session.awaitNode<swim::Joined>("agent")); }
-    SessionHarness session{serf("ours")};
+    SessionHarness session{serf("local")};
     SessionHarness agent{agentSettings()};
 };
 
@@ -111,9 +112,9 @@ TEST_F(SerfCommands, RejectsMessageThatAgentWouldDiscard) {
             session.execute(SendCommand{"agent", hello, "", /*reliable=*/false, envelope}).ok);
         EXPECT_FALSE(session.execute(BroadcastCommand{hello, "", envelope}).ok);
     }
-    EXPECT_TRUE(agent.awaitNode<swim::Joined>("ours"));
-    EXPECT_TRUE(agent.execute(SendCommand{"ours", base::toBytes("hello")}).ok)
-        << "nodes of ours read it";
+    EXPECT_TRUE(agent.awaitNode<swim::Joined>("local"));
+    EXPECT_TRUE(agent.execute(SendCommand{"local", base::toBytes("hello")}).ok)
+        << "Swimscope nodes accept direct messages";
 }
 
 TEST_F(SerfCommands, UserEventReportsRecipientCount) {
@@ -163,14 +164,15 @@ TEST_F(Commands, MetadataAndTagsAreAnnounced) {
 }
 
 TEST_F(Commands, KeysAreCountedButNotPrinted) {
-    EXPECT_EQ(session.execute(KeysCommand{}).text,
-              "no keys are installed, traffic is not encrypted");
+    EXPECT_EQ(session.execute(KeysCommand{}).text, "No keys installed. Traffic is not encrypted.");
     LiveSettings settings = memberSettings("locked");
     settings.keys = {base::Bytes(16, 7)};
     SessionHarness locked(settings);
-    EXPECT_EQ(locked.execute(KeysCommand{}).text, "1 key is installed, the first encrypts");
+    EXPECT_EQ(locked.execute(KeysCommand{}).text,
+              "1 key installed. The first key is the primary key.");
     EXPECT_TRUE(locked.execute(KeysCommand{KeysCommand::Action::Add, base::Bytes(32, 8)}).ok);
-    EXPECT_EQ(locked.execute(KeysCommand{}).text, "2 keys are installed, the first encrypts");
+    EXPECT_EQ(locked.execute(KeysCommand{}).text,
+              "2 keys installed. The first key is the primary key.");
     EXPECT_TRUE(locked.execute(KeysCommand{KeysCommand::Action::Use, base::Bytes(32, 8)}).ok);
     EXPECT_TRUE(locked.execute(KeysCommand{KeysCommand::Action::Remove, base::Bytes(16, 7)}).ok);
     EXPECT_FALSE(locked.execute(KeysCommand{KeysCommand::Action::Remove, base::Bytes(32, 8)}).ok);

@@ -71,7 +71,7 @@ struct JoinControllerTest : testing::Test {
         const auto* state = std::get_if<events::ConnectionState>(&event);
         connection = state == nullptr ? connection : *state;
         const auto* notice = std::get_if<events::SessionNotice>(&event);
-        if (notice && notice->text.find("joined through") != std::string::npos) {
+        if (notice && notice->text.find("Joined through") != std::string::npos) {
             loop.stop();
         }
     }
@@ -102,7 +102,7 @@ TEST_F(JoinControllerTest, JoinsServerOnlyClusterOnlyWhenForced) {
     node->handleView(*view);
     node->tick(diagnosis::ClusterStatus());
     EXPECT_EQ(connection.kind, events::ConnectionState::Kind::Refused);
-    EXPECT_NE(connection.text.english().find("admit only servers"), std::string::npos);
+    EXPECT_NE(connection.text.english().find("only Nomad servers can join"), std::string::npos);
     EXPECT_FALSE(node->host().isJoining());
     node->forceJoin();
     EXPECT_TRUE(node->host().isJoining());
@@ -116,7 +116,7 @@ TEST_F(JoinControllerTest, ReportsLossWhenPortIsTakenDuringRestart) {
     loop.run();
     EXPECT_FALSE(node);
     EXPECT_EQ(starts, 1);
-    EXPECT_EQ(lost, second.address() + " is in use by another program");
+    EXPECT_EQ(lost, "Cannot listen on " + second.address() + ": address already in use");
 }
 
 TEST_F(JoinControllerTest, SuppressesSeedDiagnosisOncePeerHasJoined) {

@@ -92,7 +92,7 @@ TEST(JoinSession, StoppedPollingDoesNotResumeOnGossip) {
         [](const poller::PollProgress& round) { return round.interval == 600ms; }));
     ASSERT_TRUE(pair.a.execute(poller::PollerCommand(poller::StopPolling{})).ok);
     pair.a.clearEvents();
-    pair.b.submit(SetMetaCommand{base::toBytes("news")});
+    pair.b.submit(SetMetaCommand{base::toBytes("updated")});
     ASSERT_TRUE(pair.a.awaitNode<swim::Updated>("two"));
     ASSERT_TRUE(pair.a.execute(PingCommand{"two"}).ok);
     EXPECT_TRUE(std::ranges::none_of(pair.a.reports, SessionHarness::find<poller::PollProgress>));
@@ -157,28 +157,28 @@ TEST(JoinSession, EnforcesAllowList) {
     two.bind = test::anyPort(2);
     SessionHarness b(two);
     ASSERT_TRUE(a.awaitEvent<swim::Rejected>([](const swim::Rejected& r) {
-        return r.reason.find(test::loopbackHost(2) + " is not an allowed address") !=
+        return r.reason.find(test::loopbackHost(2) + " is not in the allowlist") !=
                std::string::npos;
     }));
-    EXPECT_EQ(a.execute(MembersCommand{}).text, "1 member: 1 alive");
+    EXPECT_EQ(a.execute(MembersCommand{}).text, "1 node: 1 alive");
     one = memberSettings("three");
     one.allow = {"10.0.0.0/8"};
-    EXPECT_NE(SessionHarness(one).error.find("not in the list of allowed"), std::string::npos);
+    EXPECT_NE(SessionHarness(one).error.find("is not in the allowlist"), std::string::npos);
 }
 
 TEST(JoinSession, DeliversReliableBestEffortAndBroadcastMessages) {
     Pair pair;
-    EXPECT_TRUE(pair.a.execute(SendCommand{"two", base::toBytes("by stream")}).ok);
+    EXPECT_TRUE(pair.a.execute(SendCommand{"two", base::toBytes("over TCP")}).ok);
     const auto* first =
-        pair.b.awaitEvent<apps::AppMessage>([](const auto& m) { return isText(m, "by stream"); });
+        pair.b.awaitEvent<apps::AppMessage>([](const auto& m) { return isText(m, "over TCP"); });
     ASSERT_TRUE(first);
     EXPECT_FALSE(first->hasEnvelope);
     EXPECT_EQ(first->via, swim::Via::Stream);
 
     EXPECT_TRUE(
-        pair.b.execute(SendCommand{"one", base::toBytes("by packet"), "text/plain", false}).ok);
+        pair.b.execute(SendCommand{"one", base::toBytes("over UDP"), "text/plain", false}).ok);
     const auto* second =
-        pair.a.awaitEvent<apps::AppMessage>([](const auto& m) { return isText(m, "by packet"); });
+        pair.a.awaitEvent<apps::AppMessage>([](const auto& m) { return isText(m, "over UDP"); });
     ASSERT_TRUE(second);
     EXPECT_EQ(second->via, swim::Via::Packet);
 
@@ -272,8 +272,8 @@ TEST(JoinSession, SwitchesToAcceptedKeyWithWarning) {
         });
     ASSERT_TRUE(notice);
     EXPECT_EQ(notice->text,
-              "'one' reads only the second of our 2 keys, and we encrypt with the first. We go on "
-              "with that key.");
+              "'one' accepts only the second of the 2 configured keys, but Swimscope encrypts with "
+              "the first. Swimscope has switched to that key.");
     EXPECT_TRUE(b.awaitNode<swim::Joined>("one"));
     EXPECT_TRUE(a.awaitNode<swim::Joined>("two"));
 }
@@ -286,8 +286,9 @@ TEST(JoinSession, RetriesSeedWithNoticeUntilItResponds) {
     const auto* notice = late.awaitEvent<events::SessionNotice>();
     ASSERT_TRUE(notice);
     EXPECT_EQ(notice->severity, events::SessionNotice::Severity::Warning);
-    EXPECT_NE(notice->text.find("Still alone"), std::string::npos) << notice->text;
-    EXPECT_NE(notice->text.find("Nothing listens"), std::string::npos) << notice->text;
+    EXPECT_NE(notice->text.find("Join failed and will be retried"), std::string::npos)
+        << notice->text;
+    EXPECT_NE(notice->text.find("Connection refused at"), std::string::npos) << notice->text;
     LiveSettings seed = memberSettings("seed");
     seed.bind = address;
     SessionHarness answering(seed);
@@ -342,10 +343,12 @@ TEST(JoinSession, RejectsInvalidSettings) {
     SessionHarness first(memberSettings("first"));
     LiveSettings taken = memberSettings("second");
     taken.bind = addressOf(first);
-    EXPECT_EQ(SessionHarness(taken).error, taken.bind + " is in use by another program");
+    EXPECT_EQ(SessionHarness(taken).error,
+              "Cannot listen on " + taken.bind + ": address already in use");
     LiveSettings badKey = memberSettings("second");
     badKey.keys = {base::Bytes(5, 1)};
-    EXPECT_EQ(SessionHarness(badKey).error, "a gossip key has 16, 24 or 32 bytes, this one has 5");
+    EXPECT_EQ(SessionHarness(badKey).error,
+              "Invalid gossip key: expected 16, 24 or 32 bytes, got 5");
 }
 
 TEST(JoinSession, ReportsTrafficMetrics) {

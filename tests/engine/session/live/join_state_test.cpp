@@ -30,7 +30,8 @@ TEST_F(JoinStateTrackerTest, ReportsEachStateOnceUntilJoined) {
     EXPECT_EQ(after(1s), Kind::Joining);
     inputs.listedBy = 2;
     EXPECT_EQ(after(1s), Kind::Joined);
-    EXPECT_EQ(tracker.state().text.english(), "2 of 2 members that were read list us as alive.");
+    EXPECT_EQ(tracker.state().text.english(),
+              "The local node is listed as alive by 2 of 2 polled nodes.");
     EXPECT_EQ(tracker.state().since, now);
 }
 
@@ -40,7 +41,7 @@ TEST_F(JoinStateTrackerTest, RefusedWhenUnlistedForTooLong) {
     inputs.product = "Nomad";
     EXPECT_EQ(after(0s), Kind::Joining);
     EXPECT_EQ(after(JoinStateTracker::kRefusalTimeout), Kind::Refused);
-    EXPECT_NE(tracker.state().text.english().find("Nomad takes in only"), std::string::npos);
+    EXPECT_NE(tracker.state().text.english().find("Nomad admits only"), std::string::npos);
 }
 
 TEST_F(JoinStateTrackerTest, WaitsWhileNameIsListedAtOtherAddress) {
@@ -48,10 +49,12 @@ TEST_F(JoinStateTrackerTest, WaitsWhileNameIsListedAtOtherAddress) {
     inputs.conflictAddress = base::Endpoint{base::IpAddress::v4(10, 0, 0, 9), 7946};
     EXPECT_EQ(after(0s), Kind::Joining);
     EXPECT_EQ(after(60s), Kind::Joining);
-    EXPECT_NE(tracker.state().text.english().find("hold our name for 10.0.0.9:7946"),
-              std::string::npos);
+    EXPECT_NE(
+        tracker.state().text.english().find("still list the local node's name at 10.0.0.9:7946"),
+        std::string::npos);
     EXPECT_EQ(after(JoinStateTracker::kNameConflictTimeout), Kind::Refused);
-    EXPECT_NE(tracker.state().text.english().find("is taken by 10.0.0.9:7946"), std::string::npos);
+    EXPECT_NE(tracker.state().text.english().find("is in use by the node at 10.0.0.9:7946"),
+              std::string::npos);
 }
 
 TEST_F(JoinStateTrackerTest, SuspectedNodeStaysJoined) {
@@ -61,14 +64,15 @@ TEST_F(JoinStateTrackerTest, SuspectedNodeStaysJoined) {
     inputs.suspectedBy = 3;
     EXPECT_EQ(after(1s), Kind::Joined);
     EXPECT_EQ(after(JoinStateTracker::kRefusalTimeout), Kind::Joined);
-    EXPECT_EQ(tracker.state().text.english(), "0 of 3 members that were read list us as alive.");
+    EXPECT_EQ(tracker.state().text.english(),
+              "The local node is listed as alive by 0 of 3 polled nodes.");
 }
 
 TEST_F(JoinStateTrackerTest, NodeMarkedDeadIsNotRefused) {
     inputs.livePeers = inputs.observers = inputs.markedDeadBy = 3;
     EXPECT_EQ(after(0s), Kind::Joining);
     EXPECT_EQ(after(60s), Kind::Joining);
-    EXPECT_NE(tracker.state().text.english().find("3 of 3 members hold us dead"),
+    EXPECT_NE(tracker.state().text.english().find("marked dead by 3 of 3 nodes"),
               std::string::npos);
 }
 
@@ -79,7 +83,7 @@ TEST_F(JoinStateTrackerTest, RefusedImmediatelyWhenNameOwnerResponds) {
     inputs.nameTaken = true;
     EXPECT_EQ(after(0s), Kind::Refused);
     EXPECT_EQ(tracker.state().text.english(),
-              "The name twin is taken by 10.0.0.9:7946. Join under another name.");
+              "The name twin is in use by the node at 10.0.0.9:7946. Join with a different name.");
 }
 
 TEST_F(JoinStateTrackerTest, RefusedWhenInboundUdpIsBlocked) {
@@ -92,13 +96,13 @@ TEST_F(JoinStateTrackerTest, RefusedWhenInboundUdpIsBlocked) {
 TEST_F(JoinStateTrackerTest, JoiningDuringInboundCheck) {
     inputs.hasSeeds = inputs.checkingInbound = true;
     EXPECT_EQ(after(0s), Kind::Joining);
-    EXPECT_NE(tracker.state().text.english().find("asked to ping this computer"),
+    EXPECT_NE(tracker.state().text.english().find("Checking that nodes can ping this host"),
               std::string::npos);
 }
 
 TEST_F(JoinStateTrackerTest, ReportsRefusalReasonUntilPeersAppear) {
     inputs.hasSeeds = true;
-    inputs.refusal = base::phrase("The cluster is encrypted and we have no key.");
+    inputs.refusal = base::phrase("The cluster is encrypted, but no gossip key is configured.");
     EXPECT_EQ(after(0s), Kind::Refused);
     EXPECT_EQ(tracker.state().text, *inputs.refusal);
     inputs.livePeers = inputs.observers = inputs.listedBy = 1;
@@ -117,7 +121,7 @@ TEST_F(JoinStateTrackerTest, AloneWithoutPeersAndOfflineWithoutNetwork) {
     EXPECT_EQ(after(1s), Kind::Leaving);
     inputs.left = true;
     EXPECT_EQ(after(1s), Kind::Left);
-    EXPECT_EQ(tracker.state().text.english(), "The others know that we have left.");
+    EXPECT_EQ(tracker.state().text.english(), "The local node left the cluster gracefully.");
 }
 
 TEST_F(JoinStateTrackerTest, LeaveWithoutAdmissionNotifiesNoPeer) {
@@ -128,7 +132,8 @@ TEST_F(JoinStateTrackerTest, LeaveWithoutAdmissionNotifiesNoPeer) {
     inputs.left = true;
     EXPECT_EQ(after(1s), Kind::Left);
     EXPECT_TRUE(tracker.isOutside());
-    EXPECT_EQ(tracker.state().text.english(), "We were no member, so there was nobody to tell.");
+    EXPECT_EQ(tracker.state().text.english(),
+              "No leave message was needed because the local node had not joined.");
 }
 
 TEST_F(JoinStateTrackerTest, StaysJoiningWhenPeersCannotBePolled) {

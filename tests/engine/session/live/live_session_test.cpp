@@ -50,13 +50,15 @@ TEST(LiveSession, ReportsConnectionStateOnRequest) {
     SessionHarness host(memberSettings("host"));
     SessionHarness joiner(observingSettings(host));
     ASSERT_TRUE(awaitState(joiner, Kind::Observing));
-    EXPECT_TRUE(joiner.execute(SetModeCommand{}).text.text().starts_with("peek, reading for "));
+    EXPECT_TRUE(joiner.execute(SetModeCommand{})
+                    .text.text()
+                    .starts_with("Mode: observe-tcp. State: observing for "));
     ASSERT_TRUE(joiner.execute(SetModeCommand{AccessMode::Join}).ok);
     ASSERT_TRUE(awaitState(joiner, Kind::Joined));
     const std::string joined = joiner.execute(SetModeCommand{}).text.text();
-    EXPECT_TRUE(joined.starts_with("join, joined for ")) << joined;
-    EXPECT_TRUE(joined.ends_with("list us as alive.") || joined.ends_with("lists us as alive.") ||
-                joined.ends_with("is not measured."))
+    EXPECT_TRUE(joined.starts_with("Mode: join. State: joined for ")) << joined;
+    EXPECT_TRUE(joined.find("The local node is listed as alive by ") != std::string::npos ||
+                joined.ends_with("No peer's member list is available to confirm this."))
         << joined;
 }
 
@@ -128,8 +130,9 @@ TEST(LiveSession, DoesNotJoinUnderTakenName) {
     settings.seeds = {addressOf(twin)};
     SessionHarness another(settings);
     EXPECT_TRUE(another.awaitEvent<events::SessionNotice>([&](const events::SessionNotice& notice) {
-        return notice.text == "We have not joined, and only read: the name twin is taken by " +
-                                  addressOf(twin) + ": join under another name.";
+        return notice.text ==
+               "Cannot join, observing instead: The name twin is in use by the node at " +
+                   addressOf(twin) + ". Join with a different name.";
     }));
     EXPECT_TRUE(awaitState(another, Kind::Observing));
     const std::string holder = addressOf(twin);
@@ -141,8 +144,8 @@ TEST(LiveSession, DoesNotJoinUnderTakenName) {
         }));
     const swim::CommandResult result = another.execute(SetModeCommand{AccessMode::Join});
     EXPECT_FALSE(result.ok);
-    EXPECT_EQ(result.text,
-              "the name twin is taken by " + addressOf(twin) + ": join under another name");
+    EXPECT_EQ(result.text, "The name twin is in use by the node at " + addressOf(twin) +
+                               ". Join with a different name.");
 }
 
 TEST(LiveSession, JoinsAfterEarlierInstanceHasLeft) {

@@ -93,7 +93,7 @@ TEST(LocalNodeHost, ReportsFailedSeedJoin) {
     a.host->joinSeeds({"127.0.0.1:1"});
     loop.run();
     EXPECT_EQ(a.problems, 1);
-    EXPECT_NE(a.lastText.find("no seed could be joined"), std::string::npos);
+    EXPECT_NE(a.lastText.find("Cannot join any seed"), std::string::npos);
 }
 
 /// A node that listens on all interfaces is reachable at every local address, not just the
@@ -105,7 +105,7 @@ TEST(LocalNodeHost, RejectsOwnAddressAsSeed) {
     loop.run();
     EXPECT_EQ(a.answers, 0);
     EXPECT_EQ(a.problems, 1);
-    EXPECT_EQ(a.lastText, "no seed could be joined: it is our own address");
+    EXPECT_EQ(a.lastText, "Cannot join any seed: the address belongs to the local node");
 }
 
 }  // namespace

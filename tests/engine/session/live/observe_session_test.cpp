@@ -53,7 +53,7 @@ TEST(ObserveSession, ListsMembersWithVerdicts) {
     SessionHarness observing(observerSettings(addressOf(two.a)));
     ASSERT_TRUE(observing.awaitEvent<events::StatusUpdated>(
         [](const events::StatusUpdated& now) { return now.status->counts.alive == 2; }));
-    EXPECT_EQ(observing.execute(MembersCommand{}).text, "2 members: 2 alive");
+    EXPECT_EQ(observing.execute(MembersCommand{}).text, "2 nodes: 2 alive");
     const auto* listing = observing.awaitEvent<events::MemberListing>();
     ASSERT_TRUE(listing);
     EXPECT_EQ(listing->members.front().name(), "one");
@@ -117,7 +117,7 @@ TEST(ObserveSession, RejectsCommandsThatNeedLocalNode) {
           SessionCommand(SetMetaCommand{})}) {
         const swim::CommandResult result = observing.execute(command);
         EXPECT_FALSE(result.ok);
-        EXPECT_NE(result.text.find("only a member can do that"), std::string::npos);
+        EXPECT_NE(result.text.find("requires Join mode"), std::string::npos);
     }
     EXPECT_TRUE(observing.execute(LeaveCommand{}).ok);
 }
@@ -129,7 +129,7 @@ TEST(ObserveSession, TcpOnlyModeConfirmsMeasurementOnce) {
         [](const events::StatusUpdated& now) { return now.status->counts.alive == 2; }));
     const swim::CommandResult question = observing.execute(ConnectivityCommand{});
     EXPECT_FALSE(question.ok);
-    EXPECT_NE(question.text.find("4 datagrams to 2 members"), std::string::npos) << question.text;
+    EXPECT_NE(question.text.find("4 UDP packets to 2 nodes"), std::string::npos) << question.text;
     EXPECT_TRUE(observing.execute(ConnectivityCommand{/*confirmed=*/true}).ok);
     EXPECT_TRUE(observing.execute(ConnectivityCommand{}).ok);
 }
@@ -175,7 +175,8 @@ TEST(ObserveSession, SwitchesToAcceptedKeyWithOneNotice) {
     const auto notices =
         std::count_if(observing.reports.begin(), observing.reports.end(), [](const auto& report) {
             const auto* notice = SessionHarness::find<events::SessionNotice>(report);
-            return notice && notice->text.find("We go on with that key") != std::string::npos;
+            return notice &&
+                   notice->text.find("Swimscope has switched to that key") != std::string::npos;
         });
     EXPECT_EQ(notices, 1);
     EXPECT_TRUE(observing.awaitEvent<events::EndpointDiagnosed>()->autoFixed);

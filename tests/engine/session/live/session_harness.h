@@ -93,7 +93,8 @@ public:
                 return candidate.id == id && candidate.final;
             });
         return result ? *result
-                      : swim::CommandResult{id, true, false, base::verbatim("never answered"), {}};
+                      : swim::CommandResult{
+                            id, true, false, base::verbatim("no result before the timeout"), {}};
     }
     /// Discards the recorded events, so that the next wait matches only new ones.
     void clearEvents() {

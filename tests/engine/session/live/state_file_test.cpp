@@ -32,7 +32,7 @@ TEST_F(StateFileTest, RoundTripsWithOwnerOnlyPermissions) {
     EXPECT_EQ(*StateFile(path()).read(), members);
     EXPECT_EQ(fs::status(path()).permissions(), fs::perms::owner_read | fs::perms::owner_write);
     const auto files = fs::directory_iterator(folder / "state");
-    EXPECT_EQ(std::distance(begin(files), end(files)), 1) << "nothing else is left there";
+    EXPECT_EQ(std::distance(begin(files), end(files)), 1) << "no temporary file remains";
 }
 
 TEST_F(StateFileTest, InvalidFileErrorIncludesPath) {
@@ -45,14 +45,14 @@ TEST_F(StateFileTest, InvalidFileErrorIncludesPath) {
 
 TEST_F(StateFileTest, NeverOverwritesInvalidFile) {
     fs::create_directories(folder / "state");
-    std::ofstream(path()) << "notes of the night";
+    std::ofstream(path()) << "unrelated content";
     StateFile file(path());
     EXPECT_FALSE(file.read());
     EXPECT_TRUE(file.write(members));
     std::string line;
     std::ifstream left(path());
     std::getline(left, line);
-    EXPECT_EQ(line, "notes of the night");
+    EXPECT_EQ(line, "unrelated content");
 }
 
 TEST_F(StateFileTest, FailsOnUnwritablePath) {

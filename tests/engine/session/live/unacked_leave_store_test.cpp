@@ -21,7 +21,7 @@ SavedMember makeSavedMember(const std::string& name, Verdict verdict) {
 
 struct UnackedLeaveStoreTest : testing::Test {
     UnackedLeaveStoreTest()
-        : folder(fs::temp_directory_path() / ("unheard-" + std::to_string(::getpid()))) {}
+        : folder(fs::temp_directory_path() / ("pending-leaves-" + std::to_string(::getpid()))) {}
     ~UnackedLeaveStoreTest() override { fs::remove_all(folder); }
 
     /// Returns the nodes that the next start would load.
@@ -54,7 +54,7 @@ TEST_F(UnackedLeaveStoreTest, PersistsWithOwnerOnlyPermissions) {
     ASSERT_EQ(countFiles(), 1);
     EXPECT_EQ(fs::status(fs::directory_iterator(folder)->path()).permissions(),
               fs::perms::owner_read | fs::perms::owner_write);
-    std::ofstream(folder / "notes.record") << "of the night";
+    std::ofstream(folder / "notes.record") << "unrelated content";
     EXPECT_EQ(reload(), std::vector{laptop});
     EXPECT_TRUE(UnackedLeaveStore(folder.string()).contains("laptop", laptop.node.address));
     EXPECT_FALSE(UnackedLeaveStore(folder.string()).contains("laptop", test::addressForName("a")));
@@ -69,13 +69,13 @@ TEST_F(UnackedLeaveStoreTest, PrunesNodeNoLongerListedAsFailed) {
     nodes.prune(test::AnalyzerFixture().pollAll({"other"}).status());
     EXPECT_EQ(reload().size(), 1u) << "another cluster";
     nodes.prune(events.pollAll({"a", "b"}, listedAs(poller::ReportedState::Dead)).status());
-    EXPECT_EQ(reload().size(), 1u) << "it is missed";
+    EXPECT_EQ(reload().size(), 1u) << "the node is still listed as dead";
     nodes.prune(events.pollAll({"a", "b"}, listedAs(poller::ReportedState::Left)).status());
     EXPECT_TRUE(reload().empty());
     EXPECT_EQ(countFiles(), 0);
     ASSERT_TRUE(nodes.add(laptop));
     nodes.prune(test::AnalyzerFixture().pollAll({"a", "b"}).status());
-    EXPECT_TRUE(reload().empty()) << "nobody lists it";
+    EXPECT_TRUE(reload().empty()) << "the node is no longer listed";
 }
 
 }  // namespace

@@ -25,7 +25,8 @@ bool containsText(const std::optional<base::Phrase>& message, std::string_view p
 TEST(SetupWarnings, WarnsOnceAboutLocalLoopback) {
     SetupWarnings warnings(*base::Endpoint::parse("127.0.0.1:7946"));
     EXPECT_FALSE(warnings.onEvent(joined("a", "127.0.0.2:7946")));
-    EXPECT_TRUE(containsText(warnings.onEvent(joined("b", "10.0.0.2:7946")), "cannot dial us"));
+    EXPECT_TRUE(containsText(warnings.onEvent(joined("b", "10.0.0.2:7946")),
+                             "cannot reach unless it runs on this host"));
     EXPECT_FALSE(warnings.onEvent(joined("c", "10.0.0.3:7946")));
 }
 
@@ -39,7 +40,8 @@ TEST(SetupWarnings, WarnsOnceAboutPeerLoopback) {
 
 TEST(SetupWarnings, WarnsAboutUnspecifiedAddress) {
     SetupWarnings warnings(*base::Endpoint::parse("10.0.0.1:7946"));
-    EXPECT_TRUE(containsText(warnings.onEvent(joined("b", "0.0.0.0:7946")), "b announces 0.0.0.0"));
+    EXPECT_TRUE(containsText(warnings.onEvent(joined("b", "0.0.0.0:7946")),
+                             "b advertises the wildcard address 0.0.0.0"));
 }
 
 TEST(SetupWarnings, WarnsAboutUnrefutableSuspicion) {
@@ -48,14 +50,13 @@ TEST(SetupWarnings, WarnsAboutUnrefutableSuspicion) {
     EXPECT_FALSE(warnings.onEvent(swim::Died{member, "c"}));
     member.incarnation = 4294967295;
     EXPECT_TRUE(containsText(warnings.onEvent(swim::Died{member, "c"}),
-                             "b is accused at incarnation "
-                             "4294967295"));
-    EXPECT_FALSE(warnings.onEvent(swim::Died{member, "c"})) << "once";
+                             "b is suspected at the maximum incarnation (4294967295)"));
+    EXPECT_FALSE(warnings.onEvent(swim::Died{member, "c"})) << "the warning is not repeated";
     EXPECT_FALSE(warnings.onEvent(swim::SelfRefuted{7, "c"}));
-    EXPECT_TRUE(
-        containsText(warnings.onEvent(swim::SelfRefuted{0, "c"}), "no refutation is possible"));
+    EXPECT_TRUE(containsText(warnings.onEvent(swim::SelfRefuted{0, "c"}), "cannot be refuted"));
     SetupWarnings forged(*base::Endpoint::parse("10.0.0.1:7946"));
-    EXPECT_TRUE(containsText(forged.onEvent(swim::SelfRefuted{0, ""}), "omebody speaks for us"));
+    EXPECT_TRUE(containsText(forged.onEvent(swim::SelfRefuted{0, ""}),
+                             "Received an alive message for the local node"));
 }
 
 TEST(SetupWarnings, WarnsOnceAboutLargeState) {
@@ -70,7 +71,7 @@ TEST(SetupWarnings, WarnsOnceAboutLargeState) {
 
 TEST(SetupWarnings, WarnsOnceAboutDroppedPackets) {
     SetupWarnings warnings(*base::Endpoint::parse("10.0.0.1:7946"));
-    EXPECT_TRUE(containsText(warnings.onMetrics({}, 3), "3 datagrams"));
+    EXPECT_TRUE(containsText(warnings.onMetrics({}, 3), "3 incoming UDP packets"));
     EXPECT_FALSE(warnings.onMetrics({}, 4));
 }
 

@@ -11,7 +11,7 @@ TEST(ChaosRunner, ViolatesNoInvariants) {
     for (std::uint64_t seed = 1; seed <= 10; ++seed) {
         const ChaosResult result = ChaosRunner(seed).run();
         for (const std::string& problem : result.problems) {
-            ADD_FAILURE() << problem << "; again: " << result.reproCommand();
+            ADD_FAILURE() << problem << "; reproduce with: " << result.reproCommand();
         }
         EXPECT_FALSE(result.scriptLines.empty());
     }
@@ -23,7 +23,7 @@ TEST(ChaosRunner, SameSeedGivesSameScriptAndHash) {
     EXPECT_EQ(one.scriptLines, two.scriptLines);
     EXPECT_EQ(one.hash, two.hash);
     EXPECT_NE(ChaosRunner(6).run().hash, one.hash);
-    EXPECT_EQ(one.reproCommand(), "swimscope-node simulate --adversary --seed 5");
+    EXPECT_EQ(one.reproCommand(), "swimscope-node simulate --chaos --seed 5");
 }
 
 TEST(ChaosRunner, SeedsVaryClusterOptions) {

@@ -61,14 +61,15 @@ TEST(InvariantChecker, SkipsRowsWithUnknownHistory) {
 TEST(InvariantChecker, DescribesTimeNodeAndInvariant) {
     GroundTruth truth;
     truth.add("n-0001");
-    EXPECT_EQ(InvariantChecker::describe(truth, {"a rule", 1, base::Instant(1500ms), "it broke"}),
-              "at 1.500000 s n-0001: it broke (a rule)");
+    EXPECT_EQ(InvariantChecker::describe(
+                  truth, {"test invariant", 1, base::Instant(1500ms), "check failed"}),
+              "at 1.500000 s n-0001: check failed (test invariant)");
 }
 
 TEST(InvariantChecker, StoresFirstHundredViolations) {
     Violations findings;
     for (int i = 0; i < 250; ++i) {
-        findings.add({"a rule", 1, {}, "again"});
+        findings.add({"test invariant", 1, {}, "again"});
     }
     EXPECT_EQ(findings.count(), 250u);
     EXPECT_EQ(findings.stored().size(), 100u);

@@ -73,7 +73,7 @@ std::size_t countMissedDeliveries(std::uint32_t mult, const std::vector<HostId>&
     InvariantFixture<BroadcastsDelivered> trial(mult);
     BroadcastsDelivered rule(mult);
     Violations findings;
-    const base::Bytes bytes = base::toBytes(std::string_view("news"));
+    const base::Bytes bytes = base::toBytes(std::string_view("update"));
     rule.onFaultApplied(trial.truth, base::Instant(1s), BroadcastText{2, bytes}, findings);
     const swim::Event event = swim::MessageReceived{{}, swim::Via::Packet, bytes};
     for (const HostId host : receivers) {

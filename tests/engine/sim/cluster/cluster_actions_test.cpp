@@ -83,11 +83,11 @@ TEST(SimulatedMessages, ReachTheirRecipients) {
     cluster.addListener(&recorder);
     const auto apply = [&](const Fault& fault) { EXPECT_TRUE(cluster.apply(fault)); };
     const auto bytes = [](std::string_view text) { return base::toBytes(text); };
-    apply(SendText{1, 2, bytes("by stream"), true});
-    apply(SendText{1, 3, bytes("by datagram"), false});
+    apply(SendText{1, 2, bytes("over TCP"), true});
+    apply(SendText{1, 3, bytes("over UDP"), false});
     cluster.runFor(5s);
-    EXPECT_EQ(recorder.received[2], "by stream");
-    EXPECT_EQ(recorder.received[3], "by datagram");
+    EXPECT_EQ(recorder.received[2], "over TCP");
+    EXPECT_EQ(recorder.received[3], "over UDP");
     apply(BroadcastText{1, bytes("to all")});
     cluster.runFor(10s);
     EXPECT_EQ(recorder.received[4], "to all");

@@ -20,7 +20,7 @@ TEST(KeyNumbers, NumbersAreStable) {
     EXPECT_EQ(numbers.assignNumbers(makeKeyring({kOld})), (LabKeys{1, {1}}));
     EXPECT_EQ(numbers.assignNumbers(makeKeyring({kOld, kNew})), (LabKeys{1, {1, 2}}));
     EXPECT_EQ(numbers.assignNumbers(makeKeyring({kNew, kOld})), (LabKeys{2, {1, 2}}))
-        << "the first writes";
+        << "the first key is the primary key";
     EXPECT_EQ(numbers.assignNumbers(makeKeyring({kNew})), (LabKeys{2, {2}}));
     EXPECT_EQ(numbers.assignNumbers(makeKeyring({kOther})), (LabKeys{3, {3}}));
     EXPECT_EQ(numbers.assignNumbers(makeKeyring({kOld})), (LabKeys{1, {1}}));

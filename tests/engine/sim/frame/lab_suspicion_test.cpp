@@ -24,7 +24,7 @@ TEST(LabSuspicion, PredictsDeadlineAfterConfirmation) {
     for (std::uint32_t confirmations = 1; confirmations <= 3; ++confirmations) {
         const base::Instant now = start + milliseconds(700) * confirmations;
         const base::Instant predicted = deadlineWith(toLabSuspicion(suspicion), confirmations, now);
-        ASSERT_TRUE(suspicion.confirm("accuser " + std::to_string(confirmations), now));
+        ASSERT_TRUE(suspicion.confirm("suspecter " + std::to_string(confirmations), now));
         EXPECT_EQ(predicted, suspicion.deadline());
     }
 }

@@ -167,7 +167,7 @@ TEST_F(TcpSimulatorTest, WriteToClosedEndIsReset) {
     m_streams.close(m_now, 1, kId);
     run(1s);
     log();
-    send(2, m_accepted, "nobody listens");
+    send(2, m_accepted, "after close");
     run(1s);
     EXPECT_EQ(log(), Log{"2 failed connection reset by peer"});
 }

@@ -26,11 +26,11 @@ TEST(FaultText, RoundTripsEveryFault) {
              "pause n-0002",
              "resume n-0002",
              "restart n-0003",
-             "restart n-0003 elsewhere meta role=db  two",
-             "restart n-0003 called web-2 advertising 127.0.0.1:7946",
+             "restart n-0003 new-address meta role=db  two",
+             "restart n-0003 named web-2 advertising 127.0.0.1:7946",
              "leave n-0004",
-             "leave n-0004 staying",
-             "disable streams n-0005",
+             "leave n-0004 keep-running",
+             "disable tcp n-0005",
              "disable gossip n-0005",
              "enable n-0005",
              "slow n-0005 500ms",
@@ -38,7 +38,7 @@ TEST(FaultText, RoundTripsEveryFault) {
              "stutter n-0005 16s 64ms",
              "cut n-0001 n-0002",
              "cut n-0001 n-0002 one-way",
-             "mend n-0001 n-0002",
+             "restore n-0001 n-0002",
              "partition n-0001 n-0002 | n-0003",
              "heal",
              "block udp",
@@ -52,12 +52,12 @@ TEST(FaultText, RoundTripsEveryFault) {
              "reorder 10% by 20ms at n-0003",
              "add",
              "add newcomer",
-             "add twin called n-0003",
+             "add twin named n-0003",
              "join n-0001",
              "join n-0001 through n-0002 n-0003",
              "broadcast n-0001 hello there",
              "send n-0001 n-0002 a letter",
-             "datagram n-0001 n-0002 a card",
+             "send-udp n-0001 n-0002 a card",
              "meta n-0001 role=web",
              "key add n-0001 00112233445566778899aabbccddeeff",
              "key use n-0001 00112233445566778899aabbccddeeff",
@@ -73,14 +73,14 @@ TEST(FaultText, ExpandsMultipleHosts) {
 }
 
 TEST(FaultText, ReportsParseErrors) {
-    EXPECT_EQ(roundTrip("explode n-0001"), "error: \"explode\" is nothing that can be done");
-    EXPECT_EQ(roundTrip("kill"), "error: a node is missing");
-    EXPECT_EQ(roundTrip("cut n-0001"), "error: here a node is missing");
+    EXPECT_EQ(roundTrip("explode n-0001"), "error: unknown action \"explode\"");
+    EXPECT_EQ(roundTrip("kill"), "error: unexpected end of line: expected a node name");
+    EXPECT_EQ(roundTrip("cut n-0001"), "error: unexpected end of line: expected a node name");
     EXPECT_EQ(roundTrip("slow n-0001 fast"),
-              "error: \"fast\" is no latency such as 5ms, 1ms..5ms or 5ms~40%");
-    EXPECT_EQ(roundTrip("heal now"), "error: \"now\" is too much here");
+              "error: invalid latency \"fast\": expected a value such as 5ms, 1ms..5ms or 5ms~40%");
+    EXPECT_EQ(roundTrip("heal now"), "error: unexpected argument \"now\"");
     EXPECT_EQ(roundTrip("key lose n-0001 00"),
-              "error: a key is added, used or removed: key add, key use, key remove");
+              "error: expected \"add\", \"use\" or \"remove\" after \"key\"");
 }
 
 TEST(FaultText, KeepsNanosecondPrecision) {

@@ -27,7 +27,7 @@ TEST_F(ScriptLine, RejectsUnknownHosts) {
         TokenReader line = makeReader(wrong);
         line.hosts();
         ASSERT_TRUE(line.error()) << wrong;
-        EXPECT_NE(line.error()->english().find("there is no node"), std::string::npos);
+        EXPECT_NE(line.error()->english().find("unknown node"), std::string::npos);
     }
 }
 
@@ -53,19 +53,20 @@ TEST_F(ScriptLine, KeepsFirstError) {
     line.duration();
     line.number(base::verbatim("a number"));
     line.expectEnd();
-    EXPECT_EQ(line.error()->english(), "\"soon\" is no time such as 500ms, 90s or 5m");
+    EXPECT_EQ(line.error()->english(),
+              "invalid duration \"soon\": expected a value such as 500ms, 90s or 5m");
 }
 
 TEST_F(ScriptLine, RejectsTrailingTokens) {
     TokenReader line = makeReader("a b");
     line.token(base::verbatim("x"));
     line.expectEnd();
-    EXPECT_EQ(line.error()->english(), "\"b\" is too much here");
+    EXPECT_EQ(line.error()->english(), "unexpected argument \"b\"");
 }
 
 TEST_F(ScriptLine, ParsesStatesAndKeys) {
     EXPECT_EQ(makeReader("suspect").state(), swim::State::Suspect);
-    EXPECT_EQ(makeReader("gone").state(), std::nullopt);
+    EXPECT_EQ(makeReader("unlisted").state(), std::nullopt);
     EXPECT_EQ(makeReader("00112233445566778899aabbccddeeff").hex().size(), 16u);
     TokenReader shortKey = makeReader("0011");
     shortKey.hex();

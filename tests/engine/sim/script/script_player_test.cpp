@@ -42,8 +42,8 @@ at 3s kill n-0002
 at 4s kill n-0002
 )");
     ASSERT_EQ(failures.size(), 2u);
-    EXPECT_EQ(failures[0], "line 5: for n-0001 n-0003 is alive, not dead");
-    EXPECT_EQ(failures[1], "line 8: n-0002 does not run");
+    EXPECT_EQ(failures[0], "line 5: n-0001 reports n-0003 as alive (expected: dead)");
+    EXPECT_EQ(failures[1], "line 8: n-0002 is not running");
 }
 
 TEST(ScriptPlayer, ChecksEveryPredictionChoice) {
@@ -53,17 +53,18 @@ start converged
 run 40s
 question at 4s What becomes of n-0003?
 choice nobody notices
-means n-0003 never suspect
+predicts n-0003 never suspect
 choice it is suspected
-means n-0003 was suspect
-right it leaves
-means n-0003 was left
+predicts n-0003 was suspect
+correct it leaves
+predicts n-0003 was left
 answer at 30s
 at 5s kill n-0003
 )");
     ASSERT_EQ(failures.size(), 2u);
-    EXPECT_EQ(failures[0], "line 9: this is so, and the choice is not \"right\"");
-    EXPECT_EQ(failures[1], "line 11: nobody ever called n-0003 left");
+    EXPECT_EQ(failures[0],
+              "line 9: the prediction is true, but its choice is not marked \"correct\"");
+    EXPECT_EQ(failures[1], "line 11: no node has reported n-0003 as left");
 }
 
 TEST(ScriptPlayer, SameScriptGivesSameHash) {

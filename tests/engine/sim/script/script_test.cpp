@@ -32,7 +32,7 @@ option probeInterval 500ms for n-0002 n-0003
 link latency 1ms..5ms
 link loss 5%
 link reorder 1% by 30ms
-secret 00112233445566778899aabbccddeeff
+gossip-key 00112233445566778899aabbccddeeff
 label blue
 )");
     EXPECT_EQ(script.title.at(""), "A short partition");
@@ -76,7 +76,7 @@ question at 6s Who is declared dead first?
 question[zh_CN] at 6s 谁先被宣告死亡？
 choice n-0001
 choice[zh_CN] 一号
-right n-0003
+correct n-0003
 )");
     ASSERT_EQ(script.entries.size(), 2u);
     const auto& caption = std::get<Caption>(script.entries[0].content);
@@ -102,14 +102,14 @@ at 26s kill n-0004
 TEST(Script, ParsesAllAssertionForms) {
     const Script script = mustRead(R"(nodes 5
 expect converged
-expect apart
+expect diverged
 expect n-0003 dead
-expect n-0003 gone for n-0001 n-0002
+expect n-0003 unlisted for n-0001 n-0002
 expect n-0003 was suspect
 expect n-0003 never dead for n-0001
 expect n-0003 meta role=db
 expect false-deaths at-most 0
-expect heard all good morning
+expect received all good morning
 )");
     ASSERT_EQ(script.finalAssertions.size(), 9u);
     const auto assertion = [&](std::size_t i) {
@@ -124,10 +124,10 @@ expect heard all good morning
 
 TEST(Script, ParsesTimedAndTriggeredCues) {
     const Script script = mustRead(R"(nodes 5
-at 3s look n-0002
-at 3s seen-by all
+at 3s select n-0002
+at 3s viewpoint all
 at 3s view space-time
-at 3s mark n-0002
+at 3s highlight n-0002
 at 3s pause
 at 3s pause n-0004
 when n-0003 suspect speed 0.1
@@ -141,23 +141,25 @@ caption[zh_CN] when n-0003 suspect 它被怀疑。
     EXPECT_EQ(std::get<ShowViewCue>(cue(2)).view, ShowViewCue::View::SpaceTime);
     EXPECT_EQ(std::get<HighlightInformedCue>(cue(3)).subject, 2u);
     EXPECT_TRUE(std::holds_alternative<PauseCue>(cue(4)));
-    EXPECT_TRUE(std::holds_alternative<Fault>(script.entries[5].content)) << "done to a node";
+    EXPECT_TRUE(std::holds_alternative<Fault>(script.entries[5].content))
+        << "an action on a node is a fault";
     EXPECT_EQ(std::get<SpeedCue>(cue(6)).speed, 0.1);
     EXPECT_EQ(script.entries[6].trigger, (CueTrigger{3, swim::State::Suspect}));
-    EXPECT_EQ(script.entries[6].at, base::Instant(3s)) << "it waits from the line above on";
+    EXPECT_EQ(script.entries[6].at, base::Instant(3s))
+        << "a trigger starts at the time of the previous line";
     EXPECT_EQ(std::get<Caption>(script.entries[7].content).text.size(), 2u);
 }
 
 TEST(Script, ParsesExplanationsAndTask) {
     const Script script = mustRead(R"(nodes 5
 question at 3s And now?
-right it dies
-because nobody answers
-because[zh_CN] 没有应答
-means n-0002 dead for all
+correct it dies
+explanation nobody answers
+explanation[zh_CN] 没有应答
+predicts n-0002 dead for all
 answer at 9s
 task Make it live
-done n-0002 runs
+done n-0002 running
 solve at 2s restart n-0002
 )");
     const auto& choice = std::get<Prediction>(script.entries.at(0).content).choices.at(0);
@@ -175,33 +177,37 @@ TEST(Script, OverridesNodesAndSeed) {
 }
 
 TEST(Script, ErrorsIncludeLineNumber) {
-    EXPECT_EQ(errorOf("nodes 5\n\n# fine\nat 1s kill n-0009\n"),
-              "line 4: there is no node \"n-0009\"");
-    EXPECT_EQ(errorOf("nodes none"), "line 1: \"none\" is not a number of nodes");
-    EXPECT_EQ(errorOf("nodes 0"), "line 1: a cluster has 1 to 200000 nodes");
-    EXPECT_EQ(errorOf("dance"), "line 1: no line begins with \"dance\"");
-    EXPECT_EQ(errorOf("at noon heal"), "line 1: \"noon\" is no time such as 500ms, 90s or 5m");
-    EXPECT_EQ(errorOf("at 1s"), "line 1: here what happens is missing");
-    EXPECT_EQ(errorOf("start warm"), "line 1: a cluster starts cold or converged");
-    EXPECT_EQ(errorOf("choice x"), "line 1: a choice stands below its question");
-    EXPECT_EQ(errorOf("because x"), "line 1: this stands below a choice");
-    EXPECT_EQ(errorOf("done converged"), "line 1: this stands below a task");
-    EXPECT_EQ(errorOf("at 1s speed 900"), "line 1: a speed is a number from 0.1 to 100");
+    EXPECT_EQ(errorOf("nodes 5\n\n# fine\nat 1s kill n-0009\n"), "line 4: unknown node \"n-0009\"");
+    EXPECT_EQ(errorOf("nodes none"), "line 1: invalid value \"none\": expected a node count");
+    EXPECT_EQ(errorOf("nodes 0"), "line 1: the node count must be between 1 and 200000");
+    EXPECT_EQ(errorOf("dance"), "line 1: unknown keyword \"dance\"");
+    EXPECT_EQ(errorOf("at noon heal"),
+              "line 1: invalid duration \"noon\": expected a value such as 500ms, 90s or 5m");
+    EXPECT_EQ(errorOf("at 1s"), "line 1: unexpected end of line: expected an action");
+    EXPECT_EQ(errorOf("start warm"), "line 1: expected \"cold\" or \"converged\" after \"start\"");
+    EXPECT_EQ(errorOf("choice x"), "line 1: a choice must follow a \"question\" statement");
+    EXPECT_EQ(errorOf("explanation x"),
+              "line 1: this statement must follow a \"choice\" or \"correct\" statement");
+    EXPECT_EQ(errorOf("done converged"), "line 1: this statement must follow a \"task\" statement");
+    EXPECT_EQ(errorOf("at 1s speed 900"),
+              "line 1: invalid speed: expected a number from 0.1 to 100");
     EXPECT_EQ(errorOf("when n-0001 dead kill n-0002"),
-              "line 1: only what is shown can wait for an event, not what is done");
+              "line 1: \"when\" supports only display cues, such as \"select\" or \"pause\"; use "
+              "\"at\" for actions");
     EXPECT_EQ(errorOf("answer at 3s"),
-              "line 1: the time of an answer stands below its question: answer at 5s");
-    EXPECT_EQ(errorOf("question at 5s What?\nright this\nanswer at 3s"),
-              "line 3: an answer comes after its question");
-    EXPECT_EQ(errorOf("option size 3"), "line 1: there is no option \"size\"");
+              "line 1: expected \"answer at TIME\" after a \"question\" statement");
+    EXPECT_EQ(errorOf("question at 5s What?\ncorrect this\nanswer at 3s"),
+              "line 3: the answer time must not be earlier than the question time");
+    EXPECT_EQ(errorOf("option size 3"), "line 1: unknown option \"size\"");
     EXPECT_EQ(errorOf("\noption suspicionMult 0"),
               "line 2: the suspicion multipliers must be 1 to 100");
-    EXPECT_EQ(errorOf("link colour red"),
-              "line 1: links have latency, loss, duplicate and reorder");
+    EXPECT_EQ(
+        errorOf("link colour red"),
+        "line 1: expected \"latency\", \"loss\", \"duplicate\" or \"reorder\" after \"link\"");
     EXPECT_EQ(errorOf("expect n-0001 happy"),
-              "line 1: \"happy\" is none of alive, suspect, dead, left, gone");
-    EXPECT_EQ(errorOf("expect n-0001 was gone"),
-              "line 1: \"gone\" can only be claimed of the present");
+              "line 1: invalid state \"happy\": expected alive, suspect, dead, left or unlisted");
+    EXPECT_EQ(errorOf("expect n-0001 was unlisted"),
+              "line 1: \"unlisted\" cannot be used with \"was\" or \"never\"");
 }
 
 TEST(Script, SurvivesRandomInput) {

@@ -118,7 +118,7 @@ TEST(Scenario, EachRunsAtMinimumClusterSize) {
         env.cluster().runFor(30s);
         EXPECT_FALSE(env.conditions().empty()) << causeName(scenario.cause);
         EXPECT_EQ(env.conditions().front().cause, scenario.cause);
-        EXPECT_EQ(log.find("refused"), std::string::npos) << log;
+        EXPECT_EQ(log.find("failed: "), std::string::npos) << log;
     }
 }
 

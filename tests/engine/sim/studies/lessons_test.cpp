@@ -146,7 +146,7 @@ TEST_P(Lesson, CorrectChoicesHaveAssertions) {
         for (const Prediction::Choice& choice : question.choices) {
             // This choice describes a larger cluster, so the lesson cannot assert it. The test
             // AThousandNodesTakeTwiceAsLong checks it instead.
-            const bool elsewhere = choice.text.at("") == "about twice as long";
+            const bool elsewhere = choice.text.at("") == "About twice as long";
             EXPECT_TRUE(!choice.correct || choice.assertion || elsewhere) << choice.text.at("");
         }
     }
@@ -154,8 +154,8 @@ TEST_P(Lesson, CorrectChoicesHaveAssertions) {
 
 TEST_P(Lesson, TaskRequiresItsSolution) {
     ASSERT_TRUE(script.task);
-    EXPECT_FALSE(isTaskDone(/*solving=*/false)) << "it is done without anybody doing it";
-    EXPECT_TRUE(isTaskDone(/*solving=*/true)) << "its own solution does not do it";
+    EXPECT_FALSE(isTaskDone(/*solving=*/false)) << "the task completes without any action";
+    EXPECT_TRUE(isTaskDone(/*solving=*/true)) << "the solution does not complete the task";
 }
 
 TEST_P(Lesson, SelectsNodeOrViewpoint) {
@@ -163,7 +163,7 @@ TEST_P(Lesson, SelectsNodeOrViewpoint) {
     EXPECT_TRUE(std::any_of(cues.begin(), cues.end(), [](const auto& cue) {
         return std::holds_alternative<SelectNodeCue>(cue.second) ||
                std::holds_alternative<ViewpointCue>(cue.second);
-    })) << "nobody is shown";
+    })) << "the lesson selects no node or viewpoint";
 }
 
 TEST_P(Lesson, CaptionsAreReadableDuringPlayback) {
@@ -185,7 +185,7 @@ TEST_P(Lesson, CaptionsAreReadableDuringPlayback) {
             secondsVisible = 0;
         }
     }
-    EXPECT_EQ(speed, 1) << "it ends at another speed";
+    EXPECT_EQ(speed, 1) << "the lesson must end at normal speed";
     EXPECT_GE(script.duration, 40s);
     EXPECT_LE(script.duration, 180s);
 }
@@ -200,12 +200,12 @@ TEST_P(Lesson, AsksForPredictionBeforeFault) {
         EXPECT_EQ(std::count_if(question.choices.begin(), question.choices.end(),
                                 [](const Prediction::Choice& choice) { return choice.correct; }),
                   1);
-        EXPECT_GT(question.answeredAt, at) << "the answer comes with the question";
+        EXPECT_GT(question.answeredAt, at) << "the answer must come after the question";
         EXPECT_LT(question.answeredAt.time_since_epoch(), script.duration);
     }
     EXPECT_TRUE(std::any_of(faults.begin(), faults.end(), [&](const auto& fault) {
         return fault.first > questions.front().first;
-    })) << "nothing is done after the question";
+    })) << "no fault follows the question";
 }
 
 TEST_P(Lesson, HasAtLeastThreeAssertions) {
@@ -245,7 +245,7 @@ TEST(Lessons, CorrectChoicePositionVaries) {
         }
     }
     for (const auto& [position, count] : positionCounts) {
-        EXPECT_LE(2 * count, questions) << "place " << position;
+        EXPECT_LE(2 * count, questions) << "position " << position;
     }
 }
 

@@ -19,7 +19,7 @@ TEST(SymptomCounts, MatchLikelihoodTable) {
             EXPECT_DOUBLE_EQ(double(counts.occurrences[kind]) / diagnosis::kTrainingRuns,
                              diagnosis::likelihood(cause, symptom).value_or(-1))
                 << causeName(cause) << " and " << symptomName(symptom)
-                << "; to renew the table: python3 tests/engine/sim/diagnosis_seeds.py "
+                << "; to regenerate the table, run: python3 tests/engine/sim/diagnosis_seeds.py "
                    "build/dev/bin/swimscope-node . --write";
         }
     }

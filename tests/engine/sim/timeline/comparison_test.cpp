@@ -36,14 +36,14 @@ TEST(Comparison, AppliesOptionsToEveryNode) {
     const auto script = variantWith({{"suspicionMult", "2"}, {"timing", "wan"}});
     EXPECT_EQ(script->cluster.node.suspicionMult, 2u);
     EXPECT_EQ(script->cluster.node.probeInterval, std::chrono::seconds(5));
-    EXPECT_EQ(script->cluster.node.gossipNodes, 2u) << "what the script says itself stays";
+    EXPECT_EQ(script->cluster.node.gossipNodes, 2u) << "options set by the script must be kept";
     EXPECT_EQ(script->cluster.nodeOverrides.at(2).suspicionMult, 2u);
 }
 
 TEST(Comparison, RejectsInvalidOptions) {
-    EXPECT_EQ(errorFor({{"probeColour", "blue"}}), "there is no option \"probeColour\"");
+    EXPECT_EQ(errorFor({{"probeColour", "blue"}}), "unknown option \"probeColour\"");
     EXPECT_EQ(errorFor({{"suspicionMult", "0"}}), "the suspicion multipliers must be 1 to 100");
-    EXPECT_EQ(errorFor({{"timing", "slow"}}), "the timings are lan, wan and local");
+    EXPECT_EQ(errorFor({{"timing", "slow"}}), "invalid timing preset: expected lan, wan or local");
     EXPECT_FALSE(errorFor({{"gossipNodes", "many"}}).empty());
     EXPECT_FALSE(errorFor({{"gossipNodes", "2\nseed 9"}}).empty());
     EXPECT_FALSE(errorFor({}).empty());

@@ -98,7 +98,8 @@ TEST(Execution, ReportsActionAtUnreachablePosition) {
     Execution run(parseLabScript(), {{{17, atSecond(40)}, Fault{Kill{3}}}});
     run.advance({atSecond(50)}, kNoLimit);
     ASSERT_EQ(run.problems().size(), 1u);
-    EXPECT_EQ(run.problems()[0].english(), "\"kill n-0003\" has no such place in this run");
+    EXPECT_EQ(run.problems()[0].english(),
+              "cannot replay \"kill n-0003\": its recorded position does not occur in this run");
 }
 
 }  // namespace

@@ -7,7 +7,7 @@ namespace {
 
 TEST(LabAction, RoundTripsEveryAction) {
     for (const char* text : {"kill n-0003", "drop 4711", "delay 4711 0.02s", "heal",
-                             "partition n-0001 n-0002 | n-0003", "restart n-0002 elsewhere",
+                             "partition n-0001 n-0002 | n-0003", "restart n-0002 new-address",
                              "slow n-0002 5ms..10ms", "cut n-0001 n-0002 one-way"}) {
         const auto action = readAction(text);
         ASSERT_TRUE(action) << text << ": " << action.error();
@@ -33,8 +33,7 @@ TEST(LabAction, RejectsPacketNotInFlight) {
     ClusterOptions options;
     options.nodes = 2;
     Cluster cluster(options);
-    EXPECT_EQ(cluster.applyAction(DropMessage{99}).error(),
-              "message 99 is not in the air any more");
+    EXPECT_EQ(cluster.applyAction(DropMessage{99}).error(), "packet 99 is no longer in flight");
     EXPECT_FALSE(cluster.applyAction(DelayMessage{99, {}}));
 }
 

@@ -35,7 +35,7 @@ TEST(RunText, ReplaysToSameHash) {
 
 TEST(RunText, WritesReadableText) {
     const std::string text = writeRun(killedRun());
-    EXPECT_TRUE(text.starts_with("swimscope run 1\nname a kill\nintervention ")) << text;
+    EXPECT_TRUE(text.starts_with("swimscope run 1\nname a kill\naction ")) << text;
     EXPECT_NE(text.find(" 3.25s kill n-0003\nend "), std::string::npos) << text;
     EXPECT_TRUE(text.ends_with("script\n" + std::string(kSmallLab))) << text;
 }
@@ -53,19 +53,22 @@ TEST(RunText, PreservesOverrides) {
 }
 
 TEST(RunText, ErrorsIncludeLineNumber) {
-    EXPECT_EQ(runErrorOf("nodes 5\n"), "line 1: a saved run begins with \"swimscope run 1\"");
+    EXPECT_EQ(runErrorOf("nodes 5\n"),
+              "line 1: not a saved run: expected \"swimscope run 1\" as the first line");
     EXPECT_TRUE(
-        runErrorOf("swimscope run 1\n\nwalk\n").starts_with("line 3: no line of a saved run"));
-    EXPECT_TRUE(runErrorOf("swimscope run 1\nintervention 1 2s sing n-0001\n")
-                    .starts_with("line 2: \"sing\""));
-    EXPECT_EQ(runErrorOf("swimscope run 1\nhash 12\n"), "line 2: a hash is 16 hexadecimal digits");
-    EXPECT_TRUE(runErrorOf("swimscope run 1\nname x\n").starts_with("line 2: the line \"script\""));
+        runErrorOf("swimscope run 1\n\nwalk\n").starts_with("line 3: unknown keyword \"walk\""));
+    EXPECT_TRUE(runErrorOf("swimscope run 1\naction 1 2s sing n-0001\n")
+                    .starts_with("line 2: unknown action \"sing\""));
+    EXPECT_EQ(runErrorOf("swimscope run 1\nhash 12\n"),
+              "line 2: invalid trace hash: expected 16 hexadecimal digits");
+    EXPECT_TRUE(
+        runErrorOf("swimscope run 1\nname x\n").starts_with("line 2: missing \"script\" section"));
     EXPECT_TRUE(runErrorOf("swimscope run 1\nend 1 2s\nscript\n").find("hash") !=
                 std::string::npos);
     EXPECT_TRUE(
         runErrorOf("swimscope run 1\nend 0 0s\nhash 0000000000000000\nscript\nnodes 3\nnodes x\n")
             .starts_with("line 6: "));
-    EXPECT_TRUE(runErrorOf("swimscope run 1\nintervention 5 2s heal\nintervention 4 2s heal\n")
+    EXPECT_TRUE(runErrorOf("swimscope run 1\naction 5 2s heal\naction 4 2s heal\n")
                     .starts_with("line 3: "));
 }
 

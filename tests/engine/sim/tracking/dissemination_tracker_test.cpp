@@ -17,7 +17,7 @@ void play(Execution& run, DisseminationTracker& tracker, base::Instant until) {
 
 TEST(DisseminationTracker, DoesNotCountEncryptedPackets) {
     Execution run(parseLabScript("nodes 8\nseed 7\nstart converged\n"
-                                 "secret 000102030405060708090a0b0c0d0e0f\n"),
+                                 "gossip-key 000102030405060708090a0b0c0d0e0f\n"),
                   {});
     DisseminationTracker tracker(run.cluster(), Mark{{}, 0, MarkKind::OtherFault, 2, kNoHost});
     run.addListener(&tracker);

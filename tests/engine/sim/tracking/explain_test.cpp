@@ -21,35 +21,36 @@ std::string explanationText(const swim::Event& event, std::size_t known = 50,
 
 TEST(Explain, SuspicionIncludesCauseAndBothTimeouts) {
     EXPECT_EQ(explanationText(swim::Suspected{memberNamed("web-07"), "b-3", atSecond(50.8)}, 50, 3),
-              "b-3 suspects web-07: no ack within 500 ms, none by way of 3 helpers, no answer by "
-              "TCP; unless that is refuted, it will be declared dead in 41 s, in 6.8 s if 2 others "
-              "agree");
+              "b-3 suspects web-07: no direct ack within 500 ms and no indirect ack through 3 "
+              "helpers. The TCP ping also failed. Without a refutation, the suspect will be "
+              "declared dead in 41 s, or in 6.8 s with 2 confirmations.");
     EXPECT_EQ(explanationText(swim::Suspected{memberNamed("web-07"), "a-1", atSecond(34)}, 3),
-              "b-3 suspects web-07, because a-1 accuses it; unless that is refuted, it will be "
-              "declared dead in 24 s");
+              "b-3 suspects web-07 based on a suspect message from a-1. Without a refutation, the "
+              "suspect will be declared dead in 24 s.");
 }
 
 TEST(Explain, SuspicionIncludesIndirectProbeCount) {
     const auto reason = [](std::optional<std::uint32_t> helpers) {
         const std::string text =
             explanationText(swim::Suspected{memberNamed("c"), "b-3", atSecond(34)}, 3, helpers);
-        return text.substr(0, text.find(';'));
+        return text.substr(0, text.find(". Without a refutation"));
     };
     EXPECT_EQ(reason(1),
-              "b-3 suspects c: no ack within 500 ms, none by way of 1 helper, no answer by TCP");
+              "b-3 suspects c: no direct ack within 500 ms and no indirect ack through 1 helper. "
+              "The TCP ping also failed");
     EXPECT_EQ(reason(0),
-              "b-3 suspects c: no ack within 500 ms, and nobody else to ask, no answer by TCP");
-    EXPECT_EQ(reason({}), "b-3 suspects c, which is suspect or dead in a table that it got");
+              "b-3 suspects c: no ack within 500 ms, and no helpers were available. The TCP ping "
+              "also failed");
+    EXPECT_EQ(reason({}), "b-3 suspects c, which a peer listed as suspect or dead in a push/pull");
 }
 
 TEST(Explain, DistinguishesLocalAndRemoteConfirmation) {
     EXPECT_EQ(explanationText(swim::SuspicionConfirmed{memberNamed("c"), "b-3", 1, atSecond(14)}),
-              "b-3 now suspects c by itself too; unless that is refuted, it will be declared dead "
-              "in 4 s");
-    EXPECT_EQ(
-        explanationText(swim::SuspicionConfirmed{memberNamed("c"), "a", 1, atSecond(14)}),
-        "b-3 hears that a suspects c too; unless that is refuted, it will be declared dead in "
-        "4 s");
+              "b-3 independently confirmed the suspicion of c. Without a refutation, the suspect "
+              "will be declared dead in 4 s.");
+    EXPECT_EQ(explanationText(swim::SuspicionConfirmed{memberNamed("c"), "a", 1, atSecond(14)}),
+              "b-3 received a confirmation that a also suspects c. Without a refutation, the "
+              "suspect will be declared dead in 4 s.");
 }
 
 TEST(Explain, UsesDeadlineOfEvent) {
@@ -65,36 +66,39 @@ TEST(Explain, UsesDeadlineOfEvent) {
 TEST(Explain, NamesPeerWithEphemeralPort) {
     const swim::Options options = swim::Options::preset(swim::Timing::Lan);
     const swim::PushPullDone done{*base::Endpoint::parse("10.0.0.12:40000"), false, false, 3, 0};
-    EXPECT_EQ(explanationText(done), "b-3 compared tables with 10.0.0.12:40000: 3 rows");
+    EXPECT_EQ(explanationText(done),
+              "b-3 completed a push/pull with 10.0.0.12:40000 and received 3 entries.");
     const auto explanation = explain(
         done, {"b-3", options, 50, atSecond(10), [](const base::Endpoint& address) {
                    return address.ip == *base::IpAddress::parse("10.0.0.12") ? "n-0012" : "";
                }});
     ASSERT_TRUE(explanation);
-    EXPECT_EQ(explanation->text.english(), "b-3 compared tables with n-0012: 3 rows");
+    EXPECT_EQ(explanation->text.english(),
+              "b-3 completed a push/pull with n-0012 and received 3 entries.");
 }
 
 TEST(Explain, DescribesEventsAboutSelf) {
-    EXPECT_EQ(explanationText(swim::Left{memberNamed("b-3")}), "b-3 says goodbye and leaves");
+    EXPECT_EQ(explanationText(swim::Left{memberNamed("b-3")}),
+              "b-3 is leaving the cluster gracefully.");
     EXPECT_EQ(explanationText(swim::Updated{memberNamed("b-3", 2), {}}),
-              "b-3 has new metadata, and tells them at incarnation 2");
+              "b-3 announced new metadata at incarnation 2.");
     const swim::Options options = swim::Options::preset(swim::Timing::Lan);
     const auto explanation =
         explain(swim::Joined{memberNamed("web")},
                 {"twin", options, 50, atSecond(10), {}, {}, /*nodeName=*/"web"});
     ASSERT_TRUE(explanation);
-    EXPECT_EQ(explanation->text.english(), "twin starts");
+    EXPECT_EQ(explanation->text.english(), "twin started.");
 }
 
 TEST(Explain, DistinguishesSuspicionResults) {
     EXPECT_EQ(explanationText(swim::Died{memberNamed("c"), "b-3"}),
-              "b-3 declares c dead: nobody refuted the suspicion in time");
+              "b-3 declared c dead: the suspicion timed out without a refutation.");
     EXPECT_EQ(explanationText(swim::Died{memberNamed("c"), "a"}),
-              "b-3 holds c dead, because a declares it so");
+              "b-3 marked c dead based on a dead message from a.");
     EXPECT_EQ(explanationText(swim::Refuted{memberNamed("c", 4)}),
-              "b-3 takes its suspicion back: c refuted it with incarnation 4");
+              "b-3 cleared its suspicion: c refuted it with incarnation 4.");
     EXPECT_EQ(explanationText(swim::SelfRefuted{3, "a"}),
-              "b-3 is accused by a, and says that it lives at incarnation 3");
+              "b-3 refuted a suspicion from a with incarnation 3.");
 }
 
 TEST(Explain, NameConflictUsesHostNames) {
@@ -113,13 +117,14 @@ TEST(Explain, NameConflictUsesHostNames) {
     };
     const base::Endpoint there = *base::Endpoint::parse("10.0.0.12:7946");
     EXPECT_EQ(text(swim::Conflict{memberNamed("c"), there}),
-              "twin hears copy claim the name c, which first has, and keeps first");
+              "twin detected a name conflict: copy and first both use the name c. It kept the "
+              "entry for first.");
     EXPECT_EQ(text(swim::Conflict{memberNamed("web"), there}),
-              "twin hears that copy calls itself web too");
-    EXPECT_EQ(text(swim::NameTaken{there}),
-              "twin learns that copy has the name web already, and is not listed until the others "
-              "forget that one");
-    EXPECT_EQ(text(swim::NameTaken{}), "twin is listed under the name web now");
+              "twin detected a name conflict: copy also uses the name web.");
+    EXPECT_EQ(
+        text(swim::NameTaken{there}),
+        "twin will not be listed until its peers reap copy, which already uses the name web.");
+    EXPECT_EQ(text(swim::NameTaken{}), "twin is now listed under the name web.");
 }
 
 TEST(Explain, SkipsEventsWithoutRule) {

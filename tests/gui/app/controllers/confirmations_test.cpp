@@ -50,7 +50,7 @@ private Q_SLOTS:
     void broadcastShowsRecipientCount() {
         QString text;
         onNextDialog([&text](QWidget& dialog) {
-            text = dialog.findChild<QLabel*>("confirmSentence")->text();
+            text = dialog.findChild<QLabel*>("confirmMessage")->text();
             press(dialog, "confirmDo");
         });
         QVERIFY(confirmBroadcast(cluster("lab", false, 240), nullptr));
@@ -70,18 +70,18 @@ private Q_SLOTS:
         serf.serf = true;
         onNextDialog(answer);
         QVERIFY(!confirmBroadcast(serf, nullptr));
-        QVERIFY2(detail.contains("until every one has it"), qPrintable(detail));
+        QVERIFY2(detail.contains("gossip the message to the entire cluster"), qPrintable(detail));
     }
 
     void measurementShowsPacketAndNodeCounts() {
         QString text;
         onNextDialog([&text](QWidget& dialog) {
-            text = dialog.findChild<QLabel*>("confirmSentence")->text() +
+            text = dialog.findChild<QLabel*>("confirmMessage")->text() +
                    dialog.findChild<QLabel*>("confirmDetail")->text();
             press(dialog, "confirmDo");
         });
         QVERIFY(confirmMeasureConnectivity(cluster("lab", false, 6), nullptr));
-        QVERIFY2(text.contains("36 datagram") && text.contains("Each of 6 member"),
+        QVERIFY2(text.contains("36 UDP packet") && text.contains("will ping 6 node"),
                  qPrintable(text));
     }
 

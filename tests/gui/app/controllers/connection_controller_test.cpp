@@ -33,7 +33,7 @@ class ConnectionControllerTest : public QObject {
     void startPeer(const QString& address, const QVector<QByteArray>& keys = {}) {
         m_peer = std::make_unique<SessionBridge>();
         ConnectionSettings peerSettings;
-        peerSettings.name = "somebody";
+        peerSettings.name = "peer";
         peerSettings.bind = address;
         peerSettings.timing = "local";
         peerSettings.keys = keys;
@@ -84,7 +84,7 @@ class ConnectionControllerTest : public QObject {
     }
     QString labelText(const char* label) { return m_fixture->find<QLabel>(label).text(); }
     FailureBanner& strip() { return m_fixture->find<FailureBanner>("failureStrip"); }
-    QString failureText() { return strip().findChild<QLabel*>("verdictSentence")->text(); }
+    QString failureText() { return strip().findChild<QLabel*>("verdictMessage")->text(); }
 
 private Q_SLOTS:
     void init() { m_fixture = std::make_unique<WindowFixture>(); }
@@ -135,9 +135,10 @@ private Q_SLOTS:
             auto* keys = dialog.findChild<QLineEdit*>("keysEdit");
             QTRY_COMPARE_WITH_TIMEOUT(keys->text(), key(), kTimeoutMs);
             press(dialog, "testButton");
-            auto* label = dialog.findChild<QLabel*>("verdictSentence");
-            QTRY_COMPARE_WITH_TIMEOUT(
-                label->text(), QStringLiteral("Nothing listens at %1.").arg(address), kTimeoutMs);
+            auto* label = dialog.findChild<QLabel*>("verdictMessage");
+            QTRY_COMPARE_WITH_TIMEOUT(label->text(),
+                                      QStringLiteral("Connection refused at %1.").arg(address),
+                                      kTimeoutMs);
             QVERIFY(!dialog.findChild<QLabel*>("verdictEvidence")->text().isEmpty());
             QVERIFY(dialog.findChild<DiagnosisPanel*>()->isVisible());
         });
@@ -168,7 +169,7 @@ private Q_SLOTS:
         settings.seeds = QStringList{closedAddress(13)};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_VERIFY_WITH_TIMEOUT(strip().isVisible(), kTimeoutMs);
-        QVERIFY2(failureText().contains("Nothing listens"), qPrintable(failureText()));
+        QVERIFY2(failureText().contains("Connection refused"), qPrintable(failureText()));
         startPeer(closedAddress(13));
         press(strip(), "retryButton");
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
@@ -268,11 +269,12 @@ private Q_SLOTS:
                 static_cast<ConnectionDialog&>(dialog).reject();
             });
             open();
-            QTRY_VERIFY2_WITH_TIMEOUT(hint.contains("type it again"), qPrintable(hint), kTimeoutMs);
+            QTRY_VERIFY2_WITH_TIMEOUT(hint.contains("Enter the key again"), qPrintable(hint),
+                                      kTimeoutMs);
             QCOMPARE(focused, QStringLiteral("keysEdit"));
             // The message omits the profile name, because the user can edit the name while it is
             // shown.
-            QCOMPARE(failure, QStringLiteral("The key of this connection is missing"));
+            QCOMPARE(failure, QStringLiteral("Enter the encryption key for this connection"));
             QVERIFY(!m_fixture->bridge->isRunning());
         }
 

@@ -110,7 +110,7 @@ private Q_SLOTS:
         pause();
         const std::uint64_t before = lab().frame().steps;
         for (int i = 1; i <= 10; ++i) {
-            press("labStepForth");
+            press("labStepForward");
             QTRY_COMPARE_WITH_TIMEOUT(lab().frame().steps, before + std::uint64_t(i), kTimeoutMs);
         }
         // Run at normal speed, where the suspicion lasts at least four seconds and cannot be
@@ -184,7 +184,7 @@ private Q_SLOTS:
         QPointF position;
         for (int tries = 0; tries < 2000 && flight == nullptr; ++tries) {
             const std::uint64_t steps = lab().frame().steps;
-            press("labStepForth");
+            press("labStepForward");
             QTRY_VERIFY_WITH_TIMEOUT(lab().frame().steps > steps, kTimeoutMs);
             for (const gui::VisibleFlight& candidate : map().flights().visible()) {
                 const int from = int(candidate.message.from) - 1;
@@ -201,7 +201,7 @@ private Q_SLOTS:
         }
         QVERIFY(flight != nullptr);
         QCOMPARE(lab().frame().branches->size(), std::size_t(1));
-        triggerContextMenuEntry(position.toPoint(), "mapMessageMenu", "Drop this message");
+        triggerContextMenuEntry(position.toPoint(), "mapMessageMenu", "Drop message");
         QTRY_COMPARE_WITH_TIMEOUT(lab().frame().branches->size(), std::size_t(2), kTimeoutMs);
         QVERIFY(lab().frame().now < reached);
     }

@@ -1,5 +1,6 @@
 // Plays each lesson in Chinese, from the welcome screen to the end.
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QLabel>
 #include <QPushButton>
@@ -86,8 +87,8 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(!isChinese(titles()), kTimeoutMs);
         m_fixture->translator.setLanguage(QStringLiteral("zh_CN"));
         QTRY_COMPARE_WITH_TIMEOUT(titles(), chinese, kTimeoutMs);
-        QVERIFY(isChinese(text("beliefsCaption")));
-        QCOMPARE(text("beliefsCaption"), text("lessonCaption"));
+        QVERIFY(isChinese(text("memberViewsCaption")));
+        QCOMPARE(text("memberViewsCaption"), text("lessonCaption"));
     }
 
     void playsToEndInChinese_data() {
@@ -105,6 +106,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(isChinese(lesson()->text()), kTimeoutMs);
         QTest::mouseClick(lesson(), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(lab().hasNodes(), kTimeoutMs);
+        m_fixture->find<QCheckBox>("lessonAutoPlay").setChecked(true);
         auto& speed = m_fixture->find<QComboBox>("labSpeed");
         speed.setCurrentIndex(speed.count() - 1);
         Q_EMIT speed.activated(speed.currentIndex());
@@ -143,9 +145,8 @@ private Q_SLOTS:
             QVERIFY2(caption.isEmpty() || isChinese(caption), qPrintable(caption));
         }
         QVERIFY2(lab().frame().problems.empty(), qPrintable(text("lessonProblems")));
-        QVERIFY(isChinese(text("lessonHeld")));
-        QVERIFY(isChinese(text("whyHeadline")));
-        QVERIFY(isChinese(text("stripWord")));
+        QVERIFY(isChinese(text("decisionHeadline")));
+        QVERIFY(isChinese(text("stripMode")));
     }
 };
 

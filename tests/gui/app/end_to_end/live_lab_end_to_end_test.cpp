@@ -45,7 +45,7 @@ class LiveLabEndToEndTest : public QObject {
             QTest::mouseClick(dialog->findChild<QToolButton*>("labKind1"), Qt::LeftButton);
             dialog->findChild<QSpinBox*>("newLabNodes")->setValue(3);
             for (const auto& [box, choice] :
-                 {std::pair("newLabGuests", "serf"), std::pair("newLabTiming", "local")}) {
+                 {std::pair("newLabExternalNodes", "serf"), std::pair("newLabTiming", "local")}) {
                 auto* combo = dialog->findChild<QComboBox*>(QLatin1String(box));
                 combo->setCurrentIndex(combo->findData(QLatin1String(choice)));
             }
@@ -76,7 +76,7 @@ private Q_SLOTS:
 
     void serfAgentJoinsAndFails() {
         openLiveLab();
-        QCOMPARE(m_fixture->find<QLabel>("stripWord").text(), QStringLiteral("LIVE LAB"));
+        QCOMPARE(m_fixture->find<QLabel>("stripMode").text(), QStringLiteral("LIVE LAB"));
         const QString seed =
             QString::fromStdString(lab().frame().identities->front().address.toString());
         startAgent(seed);

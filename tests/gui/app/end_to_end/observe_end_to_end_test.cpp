@@ -90,7 +90,7 @@ private Q_SLOTS:
         connectThroughDialog();
         QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Alive), 3, kTimeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().observerCount(), 3, kTimeoutMs);
-        QCOMPARE(m_fixture->find<QLabel>("stripWord").text(), QStringLiteral("PEEK"));
+        QCOMPARE(m_fixture->find<QLabel>("stripMode").text(), QStringLiteral("OBSERVE (TCP ONLY)"));
         QVERIFY(!m_fixture->find<QPushButton>("sendButton").isEnabled());
         const QString summary = ScreenshotTour::summary(*m_fixture->bridge);
         QVERIFY2(summary.contains("bytes/s") && !summary.contains("packets/s"),
@@ -146,7 +146,7 @@ private Q_SLOTS:
             QString question;
             QTimer::singleShot(0, this, [&question, answer] {
                 if (QWidget* dialog = QApplication::activeModalWidget()) {
-                    question = dialog->findChild<QLabel*>("confirmSentence")->text();
+                    question = dialog->findChild<QLabel*>("confirmMessage")->text();
                     dialog->findChild<QPushButton*>(QLatin1String(answer))->click();
                 }
             });
@@ -155,7 +155,7 @@ private Q_SLOTS:
             return question;
         };
         const QString question = measure("confirmCancel");
-        QVERIFY2(question.contains("9 datagram"), qPrintable(question));
+        QVERIFY2(question.contains("9 UDP packet"), qPrintable(question));
         QVERIFY(!measure("confirmDo").isEmpty());
         QTRY_COMPARE_WITH_TIMEOUT(int(m_fixture->bridge->connectivity().measuredPairs()), 6,
                                   kTimeoutMs);

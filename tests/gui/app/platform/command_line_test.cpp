@@ -36,7 +36,7 @@ private Q_SLOTS:
         QCOMPARE(parse({"--simulate"}).connection->lab->nodes, 20);
         QCOMPARE(parse({"--simulate", "300", "--timing", "wan"}).connection->lab->timing,
                  QStringLiteral("wan"));
-        const StartOptions live = parse({"--live", "--dialect", "serf"});
+        const StartOptions live = parse({"--live", "--app", "serf"});
         QCOMPARE(live.error, QString());
         QVERIFY(live.connection->lab->live);
         QCOMPARE(live.connection->lab->nodes, 10);
@@ -46,17 +46,17 @@ private Q_SLOTS:
         QCOMPARE(open.connection->lab->bind, QStringLiteral("10.0.0.5"));
         QCOMPARE(open.connection->lab->label, QStringLiteral("class"));
         QVERIFY(parse({"--simulate", "3", "--bind", "10.0.0.5"}).error.contains("--bind"));
-        QVERIFY(parse({"--simulate", "--dialect", "serf"}).error.contains("--dialect"));
-        QVERIFY(parse({"--live", "--join", "a:1"}).error.contains("--live and --join"));
-        QVERIFY(parse({"--live", "--dialect", "auto"}).error.contains("plain, serf"));
+        QVERIFY(parse({"--simulate", "--app", "serf"}).error.contains("--app"));
+        QVERIFY(parse({"--live", "--join", "a:1"}).error.contains("--live with --join"));
+        QVERIFY(parse({"--live", "--app", "auto"}).error.contains("plain, serf"));
         QVERIFY(parse({"--simulate", "absent.demo"}).error.contains("absent.demo"));
     }
 
     void parsesAllJoinOptions() {
-        const StartOptions start = parse(
-            {"--join",     "a:1",     "--join", "b:2",       "--name", "scope",    "--bind",
-             "10.0.0.7:0", "--label", "blue",   "--dialect", "serf",   "--timing", "wan",
-             "--tag",      "role=x",  "--tag",  "dc=y",      "--key",  key(16),    "--merge"});
+        const StartOptions start =
+            parse({"--join",     "a:1",     "--join", "b:2",   "--name", "scope",    "--bind",
+                   "10.0.0.7:0", "--label", "blue",   "--app", "serf",   "--timing", "wan",
+                   "--tag",      "role=x",  "--tag",  "dc=y",  "--key",  key(16),    "--merge"});
         QCOMPARE(start.error, QString());
         const ConnectionSettings& settings = *start.connection;
         QCOMPARE(settings.seeds, (QStringList{"a:1", "b:2"}));
@@ -93,12 +93,20 @@ private Q_SLOTS:
         QVERIFY(!start.connection);
     }
 
+    void tcpOnlyModifiesObserveMode() {
+        QCOMPARE(parse({"--observe", "a:1"}).connection->mode, AccessMode::Observe);
+        QCOMPARE(parse({"--observe", "a:1", "--tcp-only"}).connection->mode,
+                 AccessMode::ObserveTcp);
+        QCOMPARE(parse({"--join", "a:1", "--tcp-only"}).error,
+                 QStringLiteral("--tcp-only requires --observe"));
+    }
+
     void observeModeAcceptsEveryApp() {
-        const StartOptions start = parse({"--peek", "a:1", "--dialect", "alertmanager"});
+        const StartOptions start = parse({"--observe", "a:1", "--app", "alertmanager"});
         QCOMPARE(start.error, QString());
         QCOMPARE(start.connection->app, QStringLiteral("alertmanager"));
-        QCOMPARE(parse({"--peek", "a:1"}).connection->app, QStringLiteral("auto"));
-        const StartOptions member = parse({"--join", "a:1", "--dialect", "auto"});
+        QCOMPARE(parse({"--observe", "a:1"}).connection->app, QStringLiteral("auto"));
+        const StartOptions member = parse({"--join", "a:1", "--app", "auto"});
         QCOMPARE(member.error, QString());
         QCOMPARE(member.connection->app, parse({"--join", "a:1"}).connection->app);
     }
@@ -119,8 +127,8 @@ private Q_SLOTS:
         QVERIFY(!parse({"--join", "a:1", "--key", ""}).error.isEmpty());
         QVERIFY(!parse({"--join", "a:1"}, "").error.isEmpty());
         QVERIFY(!parse({"--join", "a:1"}, " \n").error.isEmpty());
-        const StartOptions right =
-            parse(join + QStringList{fileWith("# ours\n" + key(16).toLatin1() + " # new\n")});
+        const StartOptions right = parse(
+            join + QStringList{fileWith("# production keys\n" + key(16).toLatin1() + " # new\n")});
         QCOMPARE(right.error, QString());
         QCOMPARE(right.connection->keys, QVector<QByteArray>{QByteArray(16, 'k')});
     }
@@ -128,8 +136,8 @@ private Q_SLOTS:
     void explainsBadOptionsInOneLine_data() {
         QTest::addColumn<QStringList>("arguments");
         QTest::newRow("unknown option") << QStringList{"--nonsense"};
-        QTest::newRow("stray word") << QStringList{"nonsense"};
-        QTest::newRow("demo of none") << QStringList{"--demo", "0"};
+        QTest::newRow("positional argument") << QStringList{"nonsense"};
+        QTest::newRow("demo with zero nodes") << QStringList{"--demo", "0"};
         QTest::newRow("demo too large") << QStringList{"--demo", "100000"};
         QTest::newRow("demo and join") << QStringList{"--demo", "--join", "a:1"};
         QTest::newRow("port") << QStringList{"--join", "a:x"};
@@ -137,16 +145,16 @@ private Q_SLOTS:
         QTest::newRow("key") << QStringList{"--join", "a:1", "--key", "short"};
         QTest::newRow("key file") << QStringList{"--join", "a:1", "--key-file", "/no/such/file"};
         QTest::newRow("tag") << QStringList{"--join", "a:1", "--tag", "role"};
-        QTest::newRow("dialect") << QStringList{"--join", "a:1", "--dialect", "klingon"};
-        QTest::newRow("dialect of a member")
-            << QStringList{"--join", "a:1", "--dialect", "alertmanager"};
-        QTest::newRow("profile and peek") << QStringList{"--profile", "a", "--peek", "a:1"};
+        QTest::newRow("unknown application") << QStringList{"--join", "a:1", "--app", "klingon"};
+        QTest::newRow("alertmanager with join")
+            << QStringList{"--join", "a:1", "--app", "alertmanager"};
+        QTest::newRow("profile and observe") << QStringList{"--profile", "a", "--observe", "a:1"};
         QTest::newRow("profile and label") << QStringList{"--profile", "a", "--label", "eu"};
         QTest::newRow("profile without a name") << QStringList{"--profile", " "};
         QTest::newRow("timing") << QStringList{"--join", "a:1", "--timing", "soon"};
         QTest::newRow("theme") << QStringList{"--theme", "purple"};
         QTest::newRow("language") << QStringList{"--lang", "tlh"};
-        QTest::newRow("seconds") << QStringList{"--shoot", "x", "--shoot-after", "never"};
+        QTest::newRow("seconds") << QStringList{"--screenshot", "x", "--screenshot-after", "never"};
         QTest::newRow("missing value") << QStringList{"--join"};
     }
     void explainsBadOptionsInOneLine() {
@@ -158,16 +166,16 @@ private Q_SLOTS:
 
     void printsHelpAndVersion() {
         const QString help = parse({"--help"}).printAndExit;
-        for (const char* option : {"--join", "--demo", "--key-file", "--lang", "--shoot"}) {
+        for (const char* option : {"--join", "--demo", "--key-file", "--lang", "--screenshot"}) {
             QVERIFY2(help.contains(option), option);
         }
-        QVERIFY2(help.simplified().contains("list of processes"), qPrintable(help));
+        QVERIFY2(help.simplified().contains("process list"), qPrintable(help));
         QVERIFY(parse({"--version"}).printAndExit.startsWith("swimscope "));
     }
 
     void parsesAppearanceAndScreenshotOptions() {
-        const StartOptions start = parse(
-            {"--theme", "dark", "--lang", "zh_CN", "--shoot", "pictures", "--shoot-after", "3"});
+        const StartOptions start = parse({"--theme", "dark", "--lang", "zh_CN", "--screenshot",
+                                          "pictures", "--screenshot-after", "3"});
         QCOMPARE(start.theme, QStringLiteral("dark"));
         QCOMPARE(start.language, QStringLiteral("zh_CN"));
         QCOMPARE(start.screenshotDirectory, QStringLiteral("pictures"));

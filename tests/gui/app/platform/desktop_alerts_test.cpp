@@ -108,7 +108,7 @@ private Q_SLOTS:
     void notifiesOnceForRealClustersOnly() {
         const StatusBuilder unhealthy =
             StatusBuilder()
-                .headline(diagnosis::Severity::Critical, base::phrase("something is wrong"))
+                .headline(diagnosis::Severity::Critical, base::phrase("node failure detected"))
                 .dead("<b>in-a-lab</b>");
         for (const auto& [demo, lab] :
              {std::pair(true, LabKind::None), std::pair(false, LabKind::Simulation),
@@ -117,13 +117,14 @@ private Q_SLOTS:
             applyStatus(unhealthy);
         }
         startSession(/*demo=*/false, LabKind::None);
-        applyStatus(StatusBuilder()
-                        .headline(diagnosis::Severity::Critical, base::phrase("something is wrong"))
-                        .dead("<b>db-3</b>"));
+        applyStatus(
+            StatusBuilder()
+                .headline(diagnosis::Severity::Critical, base::phrase("node failure detected"))
+                .dead("<b>db-3</b>"));
         QTRY_COMPARE_WITH_TIMEOUT(m_service.notifications.size(), 1, kNotifyTimeoutMs);
         const FakeService::Notification notification = m_service.notifications.first();
         QCOMPARE(notification.title, QStringLiteral("1 dead, prod"));
-        QCOMPARE(notification.body, QStringLiteral("The member &lt;b&gt;db-3&lt;/b&gt; is gone"));
+        QCOMPARE(notification.body, QStringLiteral("Node &lt;b&gt;db-3&lt;/b&gt; is down"));
 
         QSignalSpy requested(m_alerts, &DesktopAlerts::windowRequested);
         QTRY_VERIFY_WITH_TIMEOUT((Q_EMIT m_service.ActionInvoked(7, "default"),

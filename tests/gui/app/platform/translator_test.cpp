@@ -57,24 +57,20 @@ private Q_SLOTS:
         const auto names = [](std::size_t count) {
             return base::formatList(std::vector<std::string>{"a", "b", "c", "d"}, count);
         };
-        const base::Phrase phrase =
-            base::phrase("{0}; {1}",
-                         base::phrase("{0} is held dead by {1} of {2}", std::string("db-3"), 2,
-                                      base::counted(3, "{0} observer", "{0} observers")),
-                         base::plural(2, "{0}, and so does {1}", "{0}, and so do {1}",
-                                      base::phrase("{0} still holds it alive at incarnation {1}",
-                                                   std::string("web-1"), 7),
-                                      names(3)));
+        const base::Phrase phrase = base::phrase(
+            "{0}; {1}",
+            base::phrase("{0} is marked dead by {1} of {2}", std::string("db-3"), 2,
+                         base::counted(3, "{0} node", "{0} nodes")),
+            base::plural(4, "{0} node restarted: {1}", "{0} nodes restarted: {1}", 4, names(3)));
         Translator translator;
         translator.setLanguage("zh_CN");
         QCOMPARE(engineText(phrase),
-                 QStringLiteral("3 个观察者中有 2 个认为 db-3 已失效；web-1 仍认为它存活，"
-                                "incarnation 7，a、b、c 和另外 1 个也是如此"));
+                 QStringLiteral(
+                     "db-3 被 3 个节点中的 2 个标记为失效；4 个节点已重启：a、b、c 和另外 1 个"));
         QCOMPARE(engineText(base::formatDuration(std::chrono::milliseconds(1500))),
                  QStringLiteral("1.5 秒"));
         translator.setLanguage("en");
-        QCOMPARE(engineText(base::counted(1, "{0} observer", "{0} observers")),
-                 QStringLiteral("1 observer"));
+        QCOMPARE(engineText(base::counted(1, "{0} node", "{0} nodes")), QStringLiteral("1 node"));
         QCOMPARE(engineText(phrase), englishText(phrase));
     }
 

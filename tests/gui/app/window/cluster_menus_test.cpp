@@ -69,7 +69,7 @@ private Q_SLOTS:
         QCOMPARE(menuEntries("savedMenu").size(), 3);
         save("blue", AccessMode::ObserveTcp);
         save("prod-eu", AccessMode::Join, true);
-        const QStringList both{"blue: Peek", "prod-eu (production): Join"};
+        const QStringList both{"blue: Observe (TCP only)", "prod-eu (production): Join"};
         QCOMPARE(menuEntries("savedMenu").mid(0, 2), both);
         // Saving a profile does not make it recent.
         QVERIFY(!m_fixture->find<QMenu>("recentMenu").menuAction()->isEnabled());

@@ -82,9 +82,9 @@ private Q_SLOTS:
             return first;
         };
         QCOMPARE(firstTopic("connectionDialog"), QStringLiteral("Connecting to a cluster"));
-        QCOMPARE(firstTopic("newLabDialog"), QStringLiteral("A new lab"));
-        QCOMPARE(firstTopic("invitationWindow"), QStringLiteral("A class joins"));
-        QCOMPARE(firstTopic("confirmDialog"), QStringLiteral("Questions"));
+        QCOMPARE(firstTopic("newLabDialog"), QStringLiteral("Creating a lab"));
+        QCOMPARE(firstTopic("invitationWindow"), QStringLiteral("Inviting external nodes"));
+        QCOMPARE(firstTopic("confirmDialog"), QStringLiteral("Confirmations"));
         QCOMPARE(firstTopic("anyOther"), QStringLiteral("Events"));
     }
 
@@ -95,16 +95,16 @@ private Q_SLOTS:
         m_translator.setLanguage("zh_CN");
         QTRY_VERIFY(text() != english);
         QCOMPARE(contents().size(), count);
-        QVERIFY(text().contains(QStringLiteral("孤岛")));
+        QVERIFY(text().contains(QStringLiteral("分区")));
     }
 
     void searchFiltersSections() {
         m_help->showPage(SideBar::MemberViews);
-        search("island");
-        QVERIFY(contents().contains("Island"));
-        QVERIFY(contents().contains("Beliefs"));
+        search("partition");
+        QVERIFY(contents().contains("Partition"));
+        QVERIFY(contents().contains("Member views"));
         QVERIFY(!contents().contains("Key"));
-        search("island no-such-word");
+        search("partition no-such-word");
         QCOMPARE(contents(), QStringList());
         QVERIFY(!text().isEmpty());
         m_help->showPage(SideBar::Nodes);

@@ -75,19 +75,19 @@ class KeyboardTest : public QObject {
             QTest::keyClick(&root, Qt::Key_Tab);
         }
         if (QApplication::focusWidget() == nullptr) {
-            return {context + ": Tab leads nowhere"};
+            return {context + ": no widget has focus after Tab"};
         }
         while (stops.size() < 200 && !stops.contains(QApplication::focusWidget())) {
             QWidget* stop = QApplication::focusWidget();
             stops << stop;
             if (!stop->isVisible()) {
-                violations << context + ": the focus is on hidden " + widgetPath(*stop);
+                violations << context + ": focus is on hidden widget " + widgetPath(*stop);
             }
             QTest::keyClick(stop, Qt::Key_Tab);
             processEvents();
             QWidget* next = QApplication::focusWidget();
             if (!isEmptyView(*next) && !showsFocus(*next)) {
-                violations << context + ": no focus to be seen on " + widgetPath(*next);
+                violations << context + ": no visible focus indicator on " + widgetPath(*next);
             }
         }
         for (QWidget* widget : root.findChildren<QWidget*>()) {
@@ -149,7 +149,7 @@ private Q_SLOTS:
         verifyNoViolations(violations);
     }
 
-    void reachesTheWelcomeScreen() { verifyNoViolations(checkTabChain("first screen", window())); }
+    void reachesTheWelcomeScreen() { verifyNoViolations(checkTabChain("start page", window())); }
 
     void reachesTheLab() {
         SessionBridge& bridge = *m_fixture->bridge;

@@ -62,7 +62,7 @@ class MainWindowAccessModeTest : public QObject {
     /// Starts an independent node that joins `seeds`.
     void startPeer(const QStringList& seeds) {
         ConnectionSettings peerSettings;
-        peerSettings.name = "somebody";
+        peerSettings.name = "peer";
         peerSettings.bind = anyPort(24);
         peerSettings.timing = "local";
         peerSettings.seeds = seeds;
@@ -100,7 +100,7 @@ private Q_SLOTS:
         QTest::keyClicks(&seed, closedAddress(22));
         QTest::keyClick(&seed, Qt::Key_Return);
         QVERIFY(m_fixture->bridge->isRunning());
-        QCOMPARE(m_fixture->find<QLabel>("stripWord").text(), QStringLiteral("PEEK"));
+        QCOMPARE(m_fixture->find<QLabel>("stripMode").text(), QStringLiteral("OBSERVE"));
     }
 
     void unlockInObserveModeOffersJoin() {
@@ -153,8 +153,8 @@ private Q_SLOTS:
     void lastChosenModeWins() {
         const auto level = [this] { return m_fixture->bridge->status().connectionState().mode; };
         startWithoutPeers(false);
-        m_fixture->action("actionContactPeek").trigger();
-        m_fixture->action("actionContactTap").trigger();
+        m_fixture->action("actionModeTcpOnly").trigger();
+        m_fixture->action("actionModeObserve").trigger();
         QTRY_COMPARE_WITH_TIMEOUT(level(), AccessMode::Observe, kTimeoutMs);
     }
 
@@ -168,9 +168,9 @@ private Q_SLOTS:
         settings.seeds = QStringList{closedAddress(22)};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         onNextDialog(confirm);
-        m_fixture->action("actionContactJoin").trigger();
+        m_fixture->action("actionModeJoin").trigger();
         QCOMPARE(level(), AccessMode::ObserveTcp);
-        m_fixture->action("actionContactPeek").trigger();
+        m_fixture->action("actionModeTcpOnly").trigger();
         QTRY_VERIFY_WITH_TIMEOUT(
             rows(m_fixture->bridge->events(), {1, 2}).contains(QLatin1String("leave scope")),
             kTimeoutMs);
@@ -190,8 +190,9 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Refused, kTimeoutMs);
         QVERIFY(m_peer->nodes().record("scope") == nullptr);
-        QCOMPARE(m_fixture->find<QLabel>("stripWord").text(), QStringLiteral("REFUSED"));
-        QCOMPARE(m_fixture->find<QLabel>("statusWho").text(), QStringLiteral("not a member"));
+        QCOMPARE(m_fixture->find<QLabel>("stripMode").text(), QStringLiteral("REJECTED"));
+        QCOMPARE(m_fixture->find<QLabel>("statusLocalNode").text(),
+                 QStringLiteral("Not a cluster member"));
         QString dialogText;
         onNextDialog([&dialogText](QWidget& question) {
             for (const QLabel* label : question.findChildren<QLabel*>()) {
@@ -199,20 +200,21 @@ private Q_SLOTS:
             }
             confirm(question);
         });
-        m_fixture->action("actionContactJoin").trigger();
-        QVERIFY2(dialogText.contains("would accuse us"), qPrintable(dialogText));
+        m_fixture->action("actionModeJoin").trigger();
+        QVERIFY2(dialogText.contains("would repeatedly suspect the local node"),
+                 qPrintable(dialogText));
         QTRY_VERIFY_WITH_TIMEOUT(m_peer->nodes().record("scope") != nullptr, kTimeoutMs);
     }
 
     void blocksBroadcastWithoutPeers() {
         startWithoutPeers(false);
         QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Alone, kTimeoutMs);
-        press(m_fixture->find<ConnectionBanner>("safetyStrip"), "sendingPill");
+        press(m_fixture->find<ConnectionBanner>("connectionBanner"), "sendingPill");
         m_fixture->window->showView(SideBar::Messages);
-        m_fixture->find<QAbstractButton>("toEveryone").click();
+        m_fixture->find<QAbstractButton>("toAllNodes").click();
         const auto& send = m_fixture->find<QPushButton>("sendButton");
         QVERIFY(!send.isEnabled());
-        QVERIFY2(send.toolTip().contains("Nobody else"), qPrintable(send.toolTip()));
+        QVERIFY2(send.toolTip().contains("no other live nodes"), qPrintable(send.toolTip()));
         type("broadcast hello");
         QCOMPARE(QApplication::activeModalWidget(), nullptr);
         QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);
@@ -220,7 +222,7 @@ private Q_SLOTS:
 
     void sendingToProductionRequiresConfirmation() {
         startWithPeer(true);
-        auto& strip = m_fixture->find<ConnectionBanner>("safetyStrip");
+        auto& strip = m_fixture->find<ConnectionBanner>("connectionBanner");
         onNextDialog([](QWidget& dialog) { press(dialog, "confirmCancel"); });
         press(strip, "sendingPill");
         QVERIFY(!strip.isSendingAllowed());
@@ -231,7 +233,7 @@ private Q_SLOTS:
 
     void consoleBroadcastRequiresConfirmation() {
         startWithPeer(false);
-        press(m_fixture->find<ConnectionBanner>("safetyStrip"), "sendingPill");
+        press(m_fixture->find<ConnectionBanner>("connectionBanner"), "sendingPill");
         onNextDialog([](QWidget& dialog) { press(dialog, "confirmCancel"); });
         type("broadcast hello");
         QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);

@@ -168,7 +168,7 @@ private Q_SLOTS:
     void showsANodeThatTheFilterHides() {
         QCOMPARE(m_fixture->startDemo(1), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
-        m_fixture->find<NodesPage>("nodesView").setFilter("name:nobody");
+        m_fixture->find<NodesPage>("nodesView").setFilter("name:no-such-node");
         QCOMPARE(m_fixture->bridge->nodes().rowCount(), 0);
         Q_EMIT m_fixture->find<RowMenu>("rowMenus").nodeRequested(m_fixture->peer());
         QCOMPARE(m_fixture->find<NodeTableView>("nodeTable").selectedNode(), m_fixture->peer());
@@ -179,7 +179,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->startDemo(1), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
         Q_EMIT m_fixture->find<RowMenu>("rowMenus").fetchRequested(m_fixture->peer());
-        QTRY_VERIFY_WITH_TIMEOUT(consoleText().contains("lists 2 members"), kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consoleText().contains("returned 2 nodes"), kTimeoutMs);
     }
 
     void stepsThroughTheNodes() {

@@ -47,12 +47,12 @@ private Q_SLOTS:
     void welcomeScreenOpensLab() {
         openThreeNodeLab();
         QCOMPARE(m_fixture->find<SessionPages>("sessionPages").view(), int(SideBar::Lab));
-        QCOMPARE(m_fixture->find<QLabel>("stripWord").text(), QStringLiteral("SIMULATION"));
+        QCOMPARE(m_fixture->find<QLabel>("stripMode").text(), QStringLiteral("SIMULATION"));
         QVERIFY(m_fixture->find<QLabel>("stripHealth").text().contains(QStringLiteral("seed 1")));
-        const auto& sideBar = m_fixture->find<SideBar>("viewRail");
+        const auto& sideBar = m_fixture->find<SideBar>("sideBar");
         QVERIFY(sideBar.isAvailable(SideBar::Lab));
         QVERIFY(!sideBar.isAvailable(SideBar::Connectivity));
-        QVERIFY(m_fixture->find<ConnectionBanner>("safetyStrip").isSendingAllowed());
+        QVERIFY(m_fixture->find<ConnectionBanner>("connectionBanner").isSendingAllowed());
     }
 
     void listsLessonsOnWelcomeScreenAndInMenu() {
@@ -84,7 +84,7 @@ private Q_SLOTS:
         openThreeNodeLab();
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->action("actionSaveRun").isEnabled(), kTimeoutMs);
         m_fixture->action("actionDisconnect").trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->find<QLabel>("labOver").isVisible(), kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->find<QLabel>("labFinished").isVisible(), kTimeoutMs);
         QCOMPARE(lab().frame().nodes.size(), std::size_t(3));
         QTRY_VERIFY_WITH_TIMEOUT(!m_fixture->action("actionSaveRun").isEnabled(), kTimeoutMs);
         QVERIFY(!m_fixture->action("actionKill").isEnabled());
@@ -120,8 +120,8 @@ private Q_SLOTS:
         projector.trigger();
         QVERIFY(m_fixture->window->isFullScreen());
         QVERIFY(!m_fixture->window->menuBar()->isVisible());
-        QVERIFY(!m_fixture->find<SideBar>("viewRail").isVisible());
-        QVERIFY(m_fixture->find<ConnectionBanner>("safetyStrip").isVisible());
+        QVERIFY(!m_fixture->find<SideBar>("sideBar").isVisible());
+        QVERIFY(m_fixture->find<ConnectionBanner>("connectionBanner").isVisible());
         QVERIFY(!m_fixture->find<QWidget>("selectionSummary").isVisible());
         QVERIFY(!m_fixture->find<QToolButton>("mapShape0").isVisible());
         QCOMPARE(Zoom::instance().percent(), 150);
@@ -133,7 +133,7 @@ private Q_SLOTS:
         QVERIFY(!projector.isChecked());
         QVERIFY(!escape.isEnabled());
         QVERIFY(m_fixture->window->menuBar()->isVisible());
-        QVERIFY(m_fixture->find<SideBar>("viewRail").isVisible());
+        QVERIFY(m_fixture->find<SideBar>("sideBar").isVisible());
         QCOMPARE(Zoom::instance().percent(), 100);
         QVERIFY(theme().text2 != theme().text);
     }
@@ -142,7 +142,7 @@ private Q_SLOTS:
         openThreeNodeLab();
         QCOMPARE(m_fixture->startDemo(4), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 5, kTimeoutMs);
-        QVERIFY(!m_fixture->find<SideBar>("viewRail").isAvailable(SideBar::Lab));
+        QVERIFY(!m_fixture->find<SideBar>("sideBar").isAvailable(SideBar::Lab));
         QVERIFY(!lab().hasNodes());
     }
 };

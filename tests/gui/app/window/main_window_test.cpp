@@ -39,7 +39,7 @@ private Q_SLOTS:
 
     void beginsAtTheWelcomeScreen() {
         QVERIFY(m_fixture->find<QWidget>("welcomeView").isVisible());
-        QVERIFY(!m_fixture->find<QWidget>("viewRail").isVisible());
+        QVERIFY(!m_fixture->find<QWidget>("sideBar").isVisible());
         QCOMPARE(window().windowTitle(), QStringLiteral("Swimscope"));
         QCOMPARE(findUnnamedWidgets(window()).join('\n'), QString());
     }
@@ -51,7 +51,7 @@ private Q_SLOTS:
         QVERIFY(table.isVisible());
         QCOMPARE(table.model()->rowCount(), 4);
         QVERIFY(window().windowTitle().contains("Demo"));
-        QVERIFY(m_fixture->find<ConnectionBanner>("safetyStrip").isSendingAllowed());
+        QVERIFY(m_fixture->find<ConnectionBanner>("connectionBanner").isSendingAllowed());
         QTRY_VERIFY_WITH_TIMEOUT(!table.selectedNode().isEmpty(), kTimeoutMs);
         for (int number = 0; number < SideBar::ViewCount; ++number) {
             window().showView(number);
@@ -83,7 +83,7 @@ private Q_SLOTS:
         QCOMPARE(view(), int(SideBar::Events));
         press(Qt::Key_6, Qt::ControlModifier);
         QCOMPARE(view(), int(SideBar::Messages));
-        QCOMPARE(m_fixture->find<SideBar>("viewRail").view(), int(SideBar::Messages));
+        QCOMPARE(m_fixture->find<SideBar>("sideBar").view(), int(SideBar::Messages));
         press(Qt::Key_1, Qt::ControlModifier);
         QCOMPARE(view(), int(SideBar::Nodes));
     }

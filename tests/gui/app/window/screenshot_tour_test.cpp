@@ -45,7 +45,7 @@ private Q_SLOTS:
         const QDir shots(directory.filePath("shots"));
         QTRY_VERIFY_WITH_TIMEOUT(shots.exists("summary.txt"), kTimeoutMs);
         for (const char* name : {"lab-map", "lab-space-time", "lab-compare", "lab-dissemination",
-                                 "lab-projector", "lab-new", "beliefs"}) {
+                                 "lab-projector", "lab-new", "member-views"}) {
             for (const char* theme : {"light", "dark"}) {
                 const QImage image(shots.filePath(QString("%1-%2.png").arg(name, theme)));
                 QVERIFY2(image.width() > 400, name);
@@ -56,7 +56,7 @@ private Q_SLOTS:
     void sendsNothingToRealCluster() {
         SessionBridge peer;
         ConnectionSettings peerSettings;
-        peerSettings.name = QStringLiteral("somebody");
+        peerSettings.name = QStringLiteral("peer");
         peerSettings.bind = anyPort();
         peerSettings.timing = QStringLiteral("local");
         QCOMPARE(peer.start(peerSettings), QString());

@@ -159,12 +159,12 @@ class TextClippingTest : public QObject {
             StatusBuilder().dead(nodeName(5)).deadWithoutAddress(nodeName(6)).build();
         status->findings = findings->findings;
         status->headline.severity = diagnosis::Severity::Warning;
-        status->headline.text = base::phrase("{0} is dead since a while, and {1} says otherwise",
-                                             nodeName(5), nodeName(6));
+        status->headline.text = base::phrase(
+            "{0} is marked dead, but {1} still reports it as alive", nodeName(5), nodeName(6));
         events.add(events::StatusUpdated{status});
         applyEvents(events);
-        bridge.console().add(ConsoleModel::Input, QStringLiteral("ping nobody"));
-        bridge.console().add(ConsoleModel::Failure, QStringLiteral("nobody is not known"));
+        bridge.console().add(ConsoleModel::Input, QStringLiteral("ping missing"));
+        bridge.console().add(ConsoleModel::Failure, QStringLiteral("Unknown node: missing"));
         Q_EMIT bridge.started();
         processEvents();
         window().selectNode(QString::fromStdString(nodeName(3)));
@@ -329,9 +329,9 @@ private Q_SLOTS:
     }
 
     void welcomeScreenFits() {
-        checkWidget(QStringLiteral("first screen"), window());
+        checkWidget(QStringLiteral("start page"), window());
         saveProfiles();
-        checkWidget(QStringLiteral("first screen with recent clusters"), window());
+        checkWidget(QStringLiteral("start page with recent clusters"), window());
         verifyNoViolations();
     }
 
@@ -357,7 +357,7 @@ private Q_SLOTS:
         populateCluster(AccessMode::ObserveTcp);
         for (int view = SideBar::Nodes; view <= SideBar::Messages; ++view) {
             window().showView(view);
-            checkWidget(QStringLiteral("watched page %1").arg(view), window());
+            checkWidget(QStringLiteral("observe mode page %1").arg(view), window());
         }
         verifyNoViolations();
     }
@@ -367,10 +367,10 @@ private Q_SLOTS:
         populateCluster(AccessMode::ObserveTcp);
         auto failure = swimscope::test::makeEndpointDiagnosis(
             "10.0.0.1:7946", diagnosis::CauseCode::NothingListens,
-            "The cluster at 10.0.0.1:7946 is encrypted with another key than ours.");
+            "The configured gossip key does not match the cluster at 10.0.0.1:7946.");
         failure.advice = base::verbatim(
-            "Enter the key in use; 'serf keys -list' or 'consul keyring -list' on a member counts "
-            "them. A wrong label spoils decryption too.");
+            "Enter the current gossip key. To list the keys, run 'serf keys -list' or 'consul "
+            "keyring -list' on a node. A wrong label also causes decryption to fail.");
         failure.bytes.assign(111, 0xA5);
         m_fixture->bridge->status().setFailure(failure);
         const auto& evidence = m_fixture->find<QLabel>("verdictEvidence");
@@ -379,7 +379,7 @@ private Q_SLOTS:
         }
         QVERIFY(evidence.isVisible());
         const QRegularExpression pattern(
-            QStringLiteral("verdict(Sentence|Fix|Evidence|Bytes) .* is cut"));
+            QStringLiteral("verdict(Message|Fix|Evidence|Bytes) .* is cut"));
         const auto checkFailurePanel = [this, &pattern](const char* context) {
             processEvents();
             const QStringList found =
@@ -388,9 +388,9 @@ private Q_SLOTS:
                 addViolation(QLatin1String(context), window().size(), violation);
             }
         };
-        checkFailurePanel("failed contact");
+        checkFailurePanel("connection error");
         Zoom::instance().setPercent(150);
-        checkFailurePanel("failed contact, zoomed");
+        checkFailurePanel("connection error, zoomed");
         Zoom::instance().setPercent(100);
         verifyNoViolations();
     }
@@ -408,7 +408,7 @@ private Q_SLOTS:
             window().tick();
             for (int view = SideBar::Nodes; view <= SideBar::Messages; ++view) {
                 window().showView(view);
-                checkWidget(QStringLiteral("ordinary page %1, contact %2").arg(view).arg(int(mode)),
+                checkWidget(QStringLiteral("typical page %1, mode %2").arg(view).arg(int(mode)),
                             window());
             }
             window().showView(SideBar::Findings);
@@ -446,12 +446,13 @@ private Q_SLOTS:
             m_fixture->bridge->lab().setFrame(frame);
             checkWidget(QLatin1String(context), window());
         };
-        show(3, true, "lesson, told");
+        show(3, true, "lesson, caption");
+        show(3, false, "lesson, paused at a caption");
         show(5, true, "lesson, before the question");
         show(5, false, "lesson, question");
         m_fixture->find<QRadioButton>("lessonChoice0").click();
         checkWidget(QStringLiteral("lesson, predicted"), window());
-        show(13, true, "lesson, judged");
+        show(13, true, "lesson, answer revealed");
         const auto frame = makeFrameWithLongNames(12);
         auto inspection = std::make_shared<sim::LabInspection>();
         inspection->serial = 88;
@@ -464,7 +465,7 @@ private Q_SLOTS:
         frame->messages.push_back(inspection->message);
         m_fixture->bridge->lab().setFrame(frame);
         QVERIFY(m_fixture->find<QWidget>("messagePanel").isVisible());
-        checkWidget(QStringLiteral("message of the lab"), window());
+        checkWidget(QStringLiteral("lab message panel"), window());
         verifyNoViolations();
     }
 
@@ -488,7 +489,7 @@ private Q_SLOTS:
 
     void messageBoxesFit() {
         const QString path = QStringLiteral("/nowhere/") + QString::fromStdString(nodeName(1));
-        checkDialog(QStringLiteral("not opened"),
+        checkDialog(QStringLiteral("cannot open lab"),
                     [&] { window().findChild<LabController*>()->open(path); });
         verifyNoViolations();
     }

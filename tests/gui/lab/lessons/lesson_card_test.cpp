@@ -1,5 +1,6 @@
 #include "gui/lab/lessons/lesson_card.h"
 
+#include <QCheckBox>
 #include <QDialog>
 #include <QLabel>
 #include <QLocale>
@@ -44,7 +45,7 @@ class LessonCardTest : public QObject {
 
     /// Feeds the model frames up to the lesson's question and pauses there.
     static void runToQuestion(LabModel& model, const std::shared_ptr<const sim::Script>& script) {
-        model.setFrame(lessonFrame(script, 4, true));
+        model.setFrame(lessonFrame(script, 4, false));
         model.setFrame(lessonFrame(script, 5, true));
         model.setFrame(lessonFrame(script, 5, false));
     }
@@ -76,18 +77,18 @@ private Q_SLOTS:
         find<QPushButton>(card, "lessonPlayOn").click();
         QVERIFY(std::holds_alternative<sim::ResumePlayback>(
             requested.at(0).at(0).value<sim::LabCommand>()));
-        QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("The run shows it at 10.0 s."));
+        QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("The answer is revealed at 10.0 s."));
         QVERIFY(!find<QRadioButton>(card, "lessonChoice1").isEnabled());
         model.setFrame(lessonFrame(m_script, 10, true));
         QVERIFY(std::holds_alternative<sim::PausePlayback>(
             requested.at(1).at(0).value<sim::LabCommand>()));
         model.setFrame(lessonFrame(m_script, 10, false));
-        QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("Not so. Right was: suspect"));
+        QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("Incorrect. Answer: suspect"));
         QCOMPARE(text(card, "lessonBecause"),
                  QStringLiteral("Silence is no proof.\nIt may still speak up."));
         find<QPushButton>(card, "lessonPlayOn").click();
         model.setFrame(lessonFrame(m_script, 13, true));
-        QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("Not so. Right was: suspect"));
+        QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("Incorrect. Answer: suspect"));
         QVERIFY(!find<QPushButton>(card, "lessonPlayOn").isVisibleTo(&card));
     }
 
@@ -109,13 +110,13 @@ private Q_SLOTS:
         model.setFrame(lessonFrame(m_script, 59, false));
         QVERIFY(!find<QPushButton>(card, "lessonNext").isVisibleTo(&card));
         model.setFrame(lessonFrame(m_script, 60, false));
-        QCOMPARE(text(card, "lessonQuestion"), QStringLiteral("Now you: Bring it back."));
+        QCOMPARE(text(card, "lessonQuestion"), QStringLiteral("Exercise: Bring it back."));
         QCOMPARE(findUnnamedWidgets(card), QStringList());
         auto done = lessonFrame(m_script, 70, true);
         done->taskDone = true;
         model.setFrame(done);
         model.setFrame(lessonFrame(m_script, 71, true));
-        QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("Done. Well done!"));
+        QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("Exercise complete."));
         QSignalSpy next(&card.prediction(), &PredictionPanel::nextLessonRequested);
         find<QPushButton>(card, "lessonNext").click();
         QCOMPARE(next.size(), 1);
@@ -128,7 +129,7 @@ private Q_SLOTS:
         find<QRadioButton>(card, "lessonChoice1").click();
         find<QPushButton>(card, "lessonPlayOn").click();
         model.setFrame(lessonFrame(m_script, 11, true));
-        QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("Right."));
+        QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("Correct."));
     }
 
     void allowsLateAnswerUntilRevealed() {
@@ -140,14 +141,14 @@ private Q_SLOTS:
         QCOMPARE(text(card, "lessonVerdict"), QString());
         QVERIFY(find<QRadioButton>(card, "lessonChoice1").isEnabled());
         model.setFrame(lessonFrame(m_script, 11, true));
-        QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("It was: suspect"));
+        QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("Answer: suspect"));
         QVERIFY(!find<QRadioButton>(card, "lessonChoice1").isEnabled());
         model.setFrame(lessonFrame(m_script, 2, false));
         runToQuestion(model, m_script);
         find<QPushButton>(card, "lessonPlayOn").click();
         model.setFrame(lessonFrame(m_script, 6, true));
         find<QRadioButton>(card, "lessonChoice1").click();
-        QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("The run shows it at 10.0 s."));
+        QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("The answer is revealed at 10.0 s."));
     }
 
     void clickingLabelSelectsChoice() {
@@ -170,16 +171,46 @@ private Q_SLOTS:
         QVERIFY(!card.collapsed());
     }
 
-    void showsPassedAndFailedAssertions() {
+    void showsOnlyFailedAssertionsOfUnmodifiedRun() {
         LabModel model;
         LessonCard card(model);
-        auto frame = lessonFrame(lessonScript(), 15, false);
-        frame->problems = {
-            swimscope::base::verbatim("line 9: 2 of 3 nodes list exactly those that run")};
-        model.setFrame(frame);
-        QCOMPARE(text(card, "lessonHeld"),
-                 QStringLiteral("1 of 3 held, at 12.0 s: n-02 is suspect for everybody"));
-        QVERIFY(text(card, "lessonProblems").contains(QLatin1String("line 9")));
+        model.setFrame(lessonFrame(m_script, 13, false));
+        QCOMPARE(text(card, "lessonProblems"), QString());
+        for (const bool modified : {false, true}) {
+            auto frame = lessonFrame(lessonScript(), 15, false);
+            frame->problems = {swimscope::base::verbatim("line 9: not converged")};
+            frame->canUndo = modified;
+            model.setFrame(frame);
+            QCOMPARE(text(card, "lessonProblems").contains(QLatin1String("line 9")), !modified);
+        }
+    }
+
+    void continueButtonResumesFromCaption() {
+        LabModel model;
+        LessonCard card(model);
+        auto& button = find<QPushButton>(card, "lessonContinue");
+        model.setFrame(lessonFrame(m_script, 0, true));
+        QVERIFY(!button.isVisibleTo(&card));
+        card.setCollapsed(true);
+        model.setFrame(lessonFrame(m_script, 1, true));
+        model.setFrame(lessonFrame(m_script, 1, false));
+        QVERIFY(button.isVisibleTo(&card));
+        QCOMPARE(findUnnamedWidgets(card), QStringList());
+        QSignalSpy requested(&model, &LabModel::requested);
+        button.click();
+        QVERIFY(std::holds_alternative<sim::ResumePlayback>(
+            requested.at(0).at(0).value<sim::LabCommand>()));
+        QVERIFY(!button.isVisibleTo(&card));
+    }
+
+    void autoPlayBoxTurnsOffCaptionPauses() {
+        LabModel model;
+        LessonCard card(model);
+        find<QCheckBox>(card, "lessonAutoPlay").click();
+        QSignalSpy requested(&model, &LabModel::requested);
+        model.setFrame(lessonFrame(m_script, 3, true));
+        QCOMPARE(text(card, "lessonCaption"), QStringLiteral("Three nodes."));
+        QCOMPARE(requested.size(), 0);
     }
 
     void retranslatesOnLanguageChange() {

@@ -49,7 +49,7 @@ private Q_SLOTS:
         LabModel model;
         LessonGuide guide(model);
         const auto script = lessonScript();
-        model.setFrame(lessonFrame(script, 4, true));
+        model.setFrame(lessonFrame(script, 4, false));
         QSignalSpy requested(&model, &LabModel::requested);
         model.setFrame(lessonFrame(script, 5, true));
         model.setFrame(lessonFrame(script, 5, true));
@@ -70,7 +70,7 @@ private Q_SLOTS:
         LabModel model;
         LessonGuide guide(model);
         const auto script = lessonScript();
-        model.setFrame(lessonFrame(script, 4, true));
+        model.setFrame(lessonFrame(script, 4, false));
         model.setFrame(lessonFrame(script, 5, true));
         model.setFrame(lessonFrame(script, 5, false));
         guide.setAnswer(0);
@@ -107,7 +107,7 @@ private Q_SLOTS:
         LabModel model;
         LessonGuide guide(model);
         const auto script = lessonScript();
-        model.setFrame(lessonFrame(script, 4, true));
+        model.setFrame(lessonFrame(script, 4, false));
         QSignalSpy requested(&model, &LabModel::requested);
         model.setFrame(lessonFrame(script, 8, true));
         QVERIFY(std::get<sim::SeekTime>(requestAt(requested, 0)).to == lessonSecond(5));
@@ -117,7 +117,7 @@ private Q_SLOTS:
         LabModel model;
         LessonGuide guide(model);
         const auto script = lessonScript();
-        model.setFrame(lessonFrame(script, 4, true));
+        model.setFrame(lessonFrame(script, 4, false));
         model.setFrame(lessonFrame(script, 5, true));
         guide.setAnswer(1);
         guide.resume();
@@ -151,7 +151,7 @@ private Q_SLOTS:
         LabModel model;
         LessonGuide guide(model);
         const auto script = lessonScript();
-        model.setFrame(lessonFrame(script, 4, true));
+        model.setFrame(lessonFrame(script, 4, false));
         model.setFrame(lessonFrame(script, 5, true));
         model.setFrame(lessonFrame(script, 5, false));
         QSignalSpy requested(&model, &LabModel::requested);
@@ -181,35 +181,91 @@ private Q_SLOTS:
         LessonGuide guide(model);
         const auto script = lessonScript();
         const auto end = static_cast<int>(swimscope::base::toSeconds(script->duration));
-        model.setFrame(lessonFrame(script, end - 1, true));
-        guide.setAnswer(0);
-        guide.resume();
+        model.setFrame(lessonFrame(script, end - 2, false));
         model.setFrame(lessonFrame(script, end - 1, true));
         QVERIFY(!guide.isFinished());
         QSignalSpy requested(&model, &LabModel::requested);
         model.setFrame(lessonFrame(script, end, true));
         QVERIFY(guide.isFinished());
         QVERIFY(std::holds_alternative<sim::PausePlayback>(requestAt(requested, 0)));
-        QCOMPARE(guide.passedAssertions().size(), guide.assertionCount());
         model.setFrame(lessonFrame(script, end, false));
         model.setFrame(lessonFrame(script, end + 1, true));
         QCOMPARE(requested.size(), 1);
     }
 
-    void countsPassedAssertions() {
+    void failedAssertionEmitsChanged() {
         LabModel model;
         LessonGuide guide(model);
         const auto script = lessonScript();
         model.setFrame(lessonFrame(script, 13, false));
-        QCOMPARE(guide.passedAssertions().size(), std::size_t(1));
-        QCOMPARE(guide.assertionCount(), std::size_t(3));
         auto frame = lessonFrame(script, 15, false);
-        frame->problems = {
-            swimscope::base::verbatim("line 9: 2 of 3 nodes list exactly those that run")};
+        frame->problems = {swimscope::base::verbatim("line 9: not converged")};
         QSignalSpy changed(&guide, &LessonGuide::changed);
         model.setFrame(frame);
-        QCOMPARE(guide.passedAssertions().size(), std::size_t(1));
         QCOMPARE(changed.size(), 1);
+    }
+
+    void captionPausesRunOnce() {
+        LabModel model;
+        LessonGuide guide(model);
+        const auto script = lessonScript();
+        QSignalSpy requested(&model, &LabModel::requested);
+        model.setFrame(lessonFrame(script, 1, true));
+        model.setFrame(lessonFrame(script, 1, false));
+        QVERIFY(guide.isPausedAtCaption());
+        QVERIFY(std::holds_alternative<sim::PausePlayback>(requestAt(requested, 0)));
+        // The play key resumes the run without calling the guide.
+        model.setFrame(lessonFrame(script, 2, true));
+        QVERIFY(!guide.isPausedAtCaption());
+        QCOMPARE(requested.size(), 1);
+    }
+
+    void highSpeedStopsAtEachStepInOrder() {
+        LabModel model;
+        LessonGuide guide(model);
+        const auto script = lessonScript();
+        QSignalSpy requested(&model, &LabModel::requested);
+        int pauses = 0;
+        for (const int second : {1, 5, 10}) {
+            auto frame = lessonFrame(script, 10, true);
+            frame->speed = 100;
+            model.setFrame(frame);
+            QCOMPARE(requested.size(), ++pauses);
+            QVERIFY(std::get<sim::SeekTime>(requestAt(requested, pauses - 1)).to ==
+                    lessonSecond(second));
+            model.setFrame(lessonFrame(script, second, false));
+            QCOMPARE(guide.isPausedAtCaption(), second != 5);
+        }
+    }
+
+    void seekingEndsCaptionPauseWithoutNewPause() {
+        LabModel model;
+        LessonGuide guide(model);
+        const auto script = lessonScript();
+        model.setFrame(lessonFrame(script, 1, true));
+        model.setFrame(lessonFrame(script, 1, false));
+        QSignalSpy requested(&model, &LabModel::requested);
+        model.setFrame(lessonFrame(script, 10, false));
+        QVERIFY(!guide.isPausedAtCaption());
+        model.setFrame(lessonFrame(script, 11, true));
+        QCOMPARE(requested.size(), 0);
+    }
+
+    void autoPlayResumesAndPausesOnlyAtQuestions() {
+        LabModel model;
+        LessonGuide guide(model);
+        const auto script = lessonScript();
+        model.setFrame(lessonFrame(script, 1, true));
+        model.setFrame(lessonFrame(script, 1, false));
+        QSignalSpy requested(&model, &LabModel::requested);
+        guide.setAutoPlay(true);
+        QVERIFY(std::holds_alternative<sim::ResumePlayback>(requestAt(requested, 0)));
+        model.setFrame(lessonFrame(script, 5, true));
+        QVERIFY(guide.isAwaitingAnswer());
+        guide.resume();
+        model.setFrame(lessonFrame(script, 11, true));
+        QVERIFY(!guide.isPausedAtCaption());
+        QCOMPARE(requested.size(), 3);
     }
 };
 

@@ -176,7 +176,8 @@ private Q_SLOTS:
         QVERIFY(menu != nullptr);
         QAction* heal = menu->findChild<QAction*>("faultHeal");
         QVERIFY(heal != nullptr && heal->isEnabled());
-        QCOMPARE(menu->findChild<QMenu*>("faultLoss")->title(), QStringLiteral("Loss everywhere"));
+        QCOMPARE(menu->findChild<QMenu*>("faultLoss")->title(),
+                 QStringLiteral("Packet loss (all links)"));
         menu->close();
     }
 };

@@ -39,7 +39,7 @@ private Q_SLOTS:
         MapScene scene(model);
         scene.layout.arrangeRing(20, {600, 400}, 80);
         QCOMPARE(MapText::describeNode(scene, 6),
-                 QStringLiteral("n-07, suspect, truly cut off, dead in 30.7 s"));
+                 QStringLiteral("n-07, suspect, actual state: isolated, dead in 30.7 s"));
         QCOMPARE(MapText::describeNode(scene, 0), QStringLiteral("n-01, alive, viewpoint"));
         QCOMPARE(MapText::countdown(scene, 6), QStringLiteral("dead in 30.7 s"));
         QVERIFY(MapText::note(scene, 1).isEmpty());
@@ -58,9 +58,9 @@ private Q_SLOTS:
         next->nodes[2].keys = {2, {1, 2}};
         model.setFrame(next);
         QCOMPARE(MapText::describeNode(scene, 1),
-                 QStringLiteral("n-02, alive, writes with key 1, reads only that one"));
+                 QStringLiteral("n-02, alive, primary key 1, no other keys installed"));
         QCOMPARE(MapText::describeNode(scene, 2),
-                 QStringLiteral("n-03, alive, writes with key 2, reads 1 and 2"));
+                 QStringLiteral("n-03, alive, primary key 2, keys 1 and 2 installed"));
     }
 
     void killedNodeShowsTime() {

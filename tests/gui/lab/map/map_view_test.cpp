@@ -47,7 +47,7 @@ private Q_SLOTS:
         view.resize(700, 500);
         view.show();
         model.setFrame(labFrame(20));
-        view.findChild<QCheckBox*>("mapTruth")->setChecked(true);
+        view.findChild<QCheckBox*>("mapActualState")->setChecked(true);
         QVERIFY(view.map().scene().showActualState);
         auto* partition = view.findChild<QToolButton*>("mapPartition");
         partition->click();

@@ -38,13 +38,14 @@ private Q_SLOTS:
         DeadlineCard card;
         card.show(makeSuspicion(0), base::Instant(seconds(15)));
         QCOMPARE(card.summaryText(),
-                 QStringLiteral("Declared dead in 31.0 s, unless it refutes that."));
+                 QStringLiteral(
+                     "The node will be declared dead in 31.0 s unless it refutes the suspicion."));
         QCOMPARE(text(card, "deadlineLeft0"), QStringLiteral("31.0 s"));
         // One confirmation reduces the timeout to 36 s - log(2)/log(3) * 30 s = 17.1 s, of which 5
         // s have elapsed.
         QCOMPARE(text(card, "deadlineLeft1"), QStringLiteral("12.1 s"));
         QCOMPARE(text(card, "deadlineLeft2"), QStringLiteral("1.0 s"));
-        QCOMPARE(text(card, "deadlineWho0"), QStringLiteral("alone"));
+        QCOMPARE(text(card, "deadlineWho0"), QStringLiteral("0 confirmations"));
     }
 
     void accountsForExistingConfirmations() {

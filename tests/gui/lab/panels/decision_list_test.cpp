@@ -32,7 +32,7 @@ class DecisionListTest : public QObject {
     Q_OBJECT
 
     static QString headline(DecisionList& list) {
-        return list.findChild<QLabel*>("whyHeadline")->text();
+        return list.findChild<QLabel*>("decisionHeadline")->text();
     }
 
 private Q_SLOTS:
@@ -42,11 +42,12 @@ private Q_SLOTS:
         LabModel model;
         DecisionList list(model);
         model.setFrame(frameWithSteps({labStep(11000, 1, 2), labStep(11900, 1, 3)}));
-        QCOMPARE(headline(list), QStringLiteral("n-01 hears that n-03 left on purpose"));
-        QCOMPARE(list.findChild<QLabel*>("whyStep0")->text(),
-                 QStringLiteral("n-01 hears that n-02 left on purpose"));
-        QCOMPARE(list.findChild<QLabel*>("whyTime0")->text(), QStringLiteral("11.000"));
-        QCOMPARE(list.findChild<QLabel*>("whyWhen")->text(), QStringLiteral("11.900 s, n-01"));
+        QCOMPARE(headline(list),
+                 QStringLiteral("n-01 marked n-03 as left after a graceful leave."));
+        QCOMPARE(list.findChild<QLabel*>("decisionStep0")->text(),
+                 QStringLiteral("n-01 marked n-02 as left after a graceful leave."));
+        QCOMPARE(list.findChild<QLabel*>("decisionTime0")->text(), QStringLiteral("11.000"));
+        QCOMPARE(list.findChild<QLabel*>("decisionTime")->text(), QStringLiteral("11.900 s, n-01"));
     }
 
     void filtersBySelectedNode() {
@@ -54,19 +55,20 @@ private Q_SLOTS:
         DecisionList list(model);
         model.setFrame(frameWithSteps({labStep(11000, 1, 2), labStep(11900, 1, 3)}));
         model.select({2});
-        QCOMPARE(headline(list), QStringLiteral("n-01 hears that n-02 left on purpose"));
+        QCOMPARE(headline(list),
+                 QStringLiteral("n-01 marked n-02 as left after a graceful leave."));
         model.select({4});
-        QCOMPARE(headline(list), QStringLiteral("n-01 has decided nothing about n-04 lately."));
+        QCOMPARE(headline(list), QStringLiteral("No recent decisions by n-01 about n-04."));
     }
 
     void copiesEntriesToClipboard() {
         LabModel model;
         DecisionList list(model);
         model.setFrame(frameWithSteps({labStep(11000, 1, 2), labStep(11900, 1, 3)}));
-        list.findChild<QToolButton*>("whyCopy")->click();
+        list.findChild<QToolButton*>("decisionCopy")->click();
         QCOMPARE(QGuiApplication::clipboard()->text(),
-                 QStringLiteral("11.900 s\tn-01 hears that n-03 left on purpose\n"
-                                "11.000 s\tn-01 hears that n-02 left on purpose"));
+                 QStringLiteral("11.900 s\tn-01 marked n-03 as left after a graceful leave.\n"
+                                "11.000 s\tn-01 marked n-02 as left after a graceful leave."));
     }
 
     void hoverSuspendsUpdates() {
@@ -78,10 +80,12 @@ private Q_SLOTS:
         auto frame = frameWithSteps({labStep(11900, 1, 3)});
         frame->running = true;
         model.setFrame(frame);
-        QCOMPARE(headline(list), QStringLiteral("n-01 hears that n-02 left on purpose"));
+        QCOMPARE(headline(list),
+                 QStringLiteral("n-01 marked n-02 as left after a graceful leave."));
         QEvent leave(QEvent::Leave);
         QCoreApplication::sendEvent(&list, &leave);
-        QCOMPARE(headline(list), QStringLiteral("n-01 hears that n-03 left on purpose"));
+        QCOMPARE(headline(list),
+                 QStringLiteral("n-01 marked n-03 as left after a graceful leave."));
     }
 
     void limitsRowCount() {

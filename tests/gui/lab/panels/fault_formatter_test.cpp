@@ -25,7 +25,8 @@ class FaultFormatterTest : public QObject {
         LabModel model;
         model.setFrame(labFrame(5));
         const auto action = sim::readAction(line);
-        return action ? FaultFormatter::formatAction(model, *action) : QStringLiteral("unread");
+        return action ? FaultFormatter::formatAction(model, *action)
+                      : QStringLiteral("parse error");
     }
     static std::shared_ptr<sim::LabFrame> frameWithLinks(const sim::LabLinks& links) {
         auto frame = labFrame(5);
@@ -40,22 +41,22 @@ private Q_SLOTS:
     void formatsEveryAction_data() {
         QTest::addColumn<QString>("expected");
         const std::vector<std::pair<const char*, const char*>> rows{
-            {"kill n-0003", "n-03 is killed"},
-            {"pause n-0003", "n-03 is paused"},
-            {"resume n-0003", "n-03 is resumed"},
-            {"restart n-0003", "n-03 is restarted"},
-            {"leave n-0003", "n-03 is told to leave"},
-            {"slow n-0003 500ms", "n-03 is slowed"},
-            {"cut n-0003 n-0004", "n-03 and n-04 are cut apart"},
-            {"mend n-0003 n-0004", "the cut between n-03 and n-04 is mended"},
-            {"partition n-0001 | n-0002", "a partition"},
-            {"heal", "everything is healed"},
-            {"loss 20%", "everywhere: 20 % loss"},
-            {"loss 0%", "everywhere: no loss"},
-            {"kill n-0009", "node 9 is killed"},
-            {"broadcast n-0004 hello", "n-04 tells all: hello"},
-            {"drop 17", "a message is dropped"},
-            {"delay 17 100ms", "a message is held back for 100 ms"},
+            {"kill n-0003", "n-03 killed"},
+            {"pause n-0003", "n-03 paused"},
+            {"resume n-0003", "n-03 resumed"},
+            {"restart n-0003", "n-03 restarted"},
+            {"leave n-0003", "graceful leave of n-03"},
+            {"slow n-0003 500ms", "n-03 slowed down"},
+            {"cut n-0003 n-0004", "link cut between n-03 and n-04"},
+            {"restore n-0003 n-0004", "link restored between n-03 and n-04"},
+            {"partition n-0001 | n-0002", "partition created"},
+            {"heal", "network and nodes healed"},
+            {"loss 20%", "all links: 20% packet loss"},
+            {"loss 0%", "all links: no packet loss"},
+            {"kill n-0009", "node 9 killed"},
+            {"broadcast n-0004 hello", "broadcast from n-04: hello"},
+            {"drop 17", "message dropped"},
+            {"delay 17 100ms", "message delayed by 100 ms"},
         };
         for (const auto& [line, expected] : rows) {
             QTest::newRow(line) << QString::fromLatin1(expected);
@@ -80,10 +81,10 @@ private Q_SLOTS:
         frame->script = std::make_shared<const sim::Script>(script);
         model.setFrame(frame);
         QCOMPARE(FaultFormatter::formatActionsAt(model, base::Instant(seconds(3))),
-                 QStringLiteral("n-02 is paused"));
+                 QStringLiteral("n-02 paused"));
         QCOMPARE(FaultFormatter::formatActionsAt(model, base::Instant(seconds(5))), QString());
         const QString many = FaultFormatter::formatActionsAt(model, base::Instant(seconds(4)));
-        QVERIFY(many.startsWith(QLatin1String("n-01 is killed; n-02 is killed; n-03 is killed; ")));
+        QVERIFY(many.startsWith(QLatin1String("n-01 killed; n-02 killed; n-03 killed; ")));
         QVERIFY(many.contains(QLatin1Char('2')));
     }
 
@@ -104,11 +105,11 @@ private Q_SLOTS:
         model.setFrame(frameWithLinks(links));
         const QStringList lines = FaultFormatter::activeFaults(model);
         QVERIFY(lines.contains(QLatin1String("partition: 3 | 2")));
-        QVERIFY(lines.contains(QLatin1String("everywhere: 20 % loss")));
+        QVERIFY(lines.contains(QLatin1String("all links: 20% packet loss")));
         QCOMPARE(FaultFormatter::activeFaultsFor(model, 2),
-                 QStringLiteral("cut from n-01; n-03 hears nothing of it; "
-                                "it hears nothing of n-04; latency 50 ms"));
-        QCOMPARE(FaultFormatter::activeFaultsFor(model, 1), QStringLiteral("cut from n-02"));
+                 QStringLiteral("cut off from n-01; traffic to n-03 blocked; traffic from n-04 "
+                                "blocked; latency 50 ms"));
+        QCOMPARE(FaultFormatter::activeFaultsFor(model, 1), QStringLiteral("cut off from n-02"));
         QCOMPARE(FaultFormatter::activeFaultsFor(model, 5), QString());
     }
 };

@@ -57,14 +57,15 @@ private Q_SLOTS:
         QMenu menu;
         fillFaultMenu(menu, model);
         QVERIFY(!findAction(menu, "faultKill").isEnabled());
-        QCOMPARE(findAction(menu, "faultKill").toolTip(), QStringLiteral("n-02 does not run."));
+        QCOMPARE(findAction(menu, "faultKill").toolTip(), QStringLiteral("n-02 is not running."));
         QVERIFY(!findAction(menu, "faultResume").isEnabled());
         QVERIFY(findAction(menu, "faultRestart").isEnabled());
         model.select({3});
         fillFaultMenu(menu, model);
         QVERIFY(!findAction(menu, "faultRestart").isEnabled());
-        QVERIFY(
-            findAction(menu, "faultRestart").toolTip().contains(QLatin1String("somebody else")));
+        QVERIFY(findAction(menu, "faultRestart")
+                    .toolTip()
+                    .contains(QLatin1String("is an external node")));
         QVERIFY(findAction(menu, "faultCutBoth").isEnabled());
     }
 
@@ -78,7 +79,7 @@ private Q_SLOTS:
         model.select({2, 3});
         QMenu menu;
         fillFaultMenu(menu, model);
-        for (const char* name : {"faultBlockUdp", "faultBlockTcp", "faultStreams", "faultGossip"}) {
+        for (const char* name : {"faultBlockUdp", "faultBlockTcp", "faultTcp", "faultGossip"}) {
             QVERIFY2(!findAction(menu, name).isEnabled(), name);
             QVERIFY(findAction(menu, name).toolTip().contains(QLatin1String("simulation")));
         }

@@ -30,7 +30,8 @@ std::shared_ptr<sim::LabFrame> liveLabFrame(bool toNetwork) {
     invitation.address = *base::Endpoint::parse(toNetwork ? "10.0.0.5:7946" : "127.0.0.1:17946");
     invitation.label = "class";
     invitation.openToNetwork = toNetwork;
-    invitation.programs = {{"Python", "guest.py", "print('here')\n"}, {"Go", "guest.go", "go"}};
+    invitation.programs = {{"Python", "external_node.py", "print('here')\n"},
+                           {"Go", "external_node.go", "go"}};
     frame->joinInfo = std::make_shared<const sim::LabJoinInfo>(invitation);
     frame->externalNodes = std::make_shared<const sim::LabExternalNodes>();
     for (const int index : {2, 3}) {
@@ -56,8 +57,8 @@ private Q_SLOTS:
         m_model.setFrame(liveLabFrame(/*toNetwork=*/true));
         QCOMPARE(text("invitationAddress"), QStringLiteral("10.0.0.5:7946"));
         QVERIFY(text("invitationLabel").contains("class"));
-        QVERIFY(text("invitationGuests").contains("1"));
-        QVERIFY(text("invitationWho").contains("network"));
+        QVERIFY(text("invitationExternalNodes").contains("1"));
+        QVERIFY(text("invitationNodes").contains("network"));
         QVERIFY(m_window.findChild<QPushButton*>("invitationOpen")->isHidden());
         QCOMPARE(findUnnamedWidgets(m_window), QStringList());
     }
@@ -66,7 +67,7 @@ private Q_SLOTS:
         m_model.setFrame(liveLabFrame(/*toNetwork=*/false));
         QTest::mouseClick(m_window.findChild<QPushButton*>("invitationPython"), Qt::LeftButton);
         QCOMPARE(QGuiApplication::clipboard()->text(), QStringLiteral("print('here')\n"));
-        QVERIFY(text("invitationCopied").contains("guest.py"));
+        QVERIFY(text("invitationCopied").contains("external_node.py"));
     }
 
     void loopbackLabCanOpenToNetwork() {
@@ -79,11 +80,11 @@ private Q_SLOTS:
     void warnsWhenExternalNodesAreIsolated() {
         auto frame = liveLabFrame(/*toNetwork=*/true);
         sim::LabExternalNodes externalNodes;
-        externalNodes.reachability = base::verbatim("kept apart");
+        externalNodes.reachability = base::verbatim("nodes are isolated");
         externalNodes.separated = true;
         frame->externalNodes = std::make_shared<const sim::LabExternalNodes>(externalNodes);
         m_model.setFrame(frame);
-        QCOMPARE(text("invitationReach"), QStringLiteral("kept apart"));
+        QCOMPARE(text("invitationReach"), QStringLiteral("nodes are isolated"));
         QCOMPARE(m_window.findChild<QLabel*>("invitationReach")->property("tone").toString(),
                  QStringLiteral("error"));
     }

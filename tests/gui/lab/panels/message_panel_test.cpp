@@ -56,9 +56,9 @@ private Q_SLOTS:
         QVERIFY(panel.isHidden());
         model.setFrame(frameWithInspection(true));
         QVERIFY(!panel.isHidden());
-        QCOMPARE(panel.findChild<QLabel*>("messageWay")->text(), QStringLiteral("n-01 → n-02"));
+        QCOMPARE(panel.findChild<QLabel*>("messageRoute")->text(), QStringLiteral("n-01 → n-02"));
         QCOMPARE(panel.findChild<QLabel*>("messageFlight")->text(),
-                 QStringLiteral("Sent at 1.000 s, arrives in 20.0 ms, 44 B"));
+                 QStringLiteral("Sent at 1.000 s, arrives in 20.0 ms (44 B)"));
         QVERIFY(panel.findChild<QLabel*>("messageContent")
                     ->text()
                     .contains(QLatin1String("seqNo  88")));
@@ -102,7 +102,7 @@ private Q_SLOTS:
         QVERIFY(!panel.findChild<QPushButton*>("messageDrop")->isEnabled());
         QVERIFY(panel.findChild<QLabel*>("messageFlight")
                     ->text()
-                    .contains(QLatin1String("not in the air")));
+                    .contains(QLatin1String("no longer in flight")));
     }
 };
 

@@ -53,7 +53,7 @@ private Q_SLOTS:
         model.select({2});
         QCOMPARE(text(panel, "nodeName"), QStringLiteral("n-02"));
         QCOMPARE(text(panel, "nodeState"), QStringLiteral("suspect"));
-        QCOMPARE(text(panel, "nodeTruth"), QStringLiteral("truly: cut off"));
+        QCOMPARE(text(panel, "nodeActualState"), QStringLiteral("actual: isolated"));
         QVERIFY(!panel.findChild<QWidget*>("deadlineCard")->isHidden());
         QCOMPARE(findUnnamedWidgets(panel), QStringList());
     }
@@ -67,7 +67,8 @@ private Q_SLOTS:
         }
         model.setFrame(frame);
         model.select({2});
-        QVERIFY2(!text(panel, "nodeHealth").contains("key"), "there is none to tell it from");
+        QVERIFY2(!text(panel, "nodeHealth").contains("key"),
+                 "the keyring must be hidden when the lab has only one key");
         const auto with = [&](const sim::LabKeys& keys) {
             auto next = std::make_shared<sim::LabFrame>(*frame);
             next->nodes[1].keys = keys;
@@ -75,9 +76,11 @@ private Q_SLOTS:
             model.setFrame(next);
             return text(panel, "nodeHealth").section(QLatin1Char('\n'), 1);
         };
-        QCOMPARE(with({2, {1, 2}}), QStringLiteral("It writes with key 2, reads 1 and 2."));
-        QCOMPARE(with({2, {1, 2, 3}}), QStringLiteral("It writes with key 2, reads 1, 2 and 3."));
-        QCOMPARE(with({1, {1}}), QStringLiteral("It writes with key 1, reads only that one."));
+        QCOMPARE(with({2, {1, 2}}),
+                 QStringLiteral("Keyring: primary key 2, keys 1 and 2 installed"));
+        QCOMPARE(with({2, {1, 2, 3}}),
+                 QStringLiteral("Keyring: primary key 2, keys 1, 2 and 3 installed"));
+        QCOMPARE(with({1, {1}}), QStringLiteral("Keyring: primary key 1, no other keys installed"));
         QCOMPARE(with({}), QString());
     }
 
@@ -108,7 +111,9 @@ private Q_SLOTS:
         model.setFrame(frame);
         model.select({3});
         QVERIFY(!button(panel, "nodeSecondFault").isEnabled());
-        QVERIFY(button(panel, "nodeSecondFault").toolTip().contains(QLatin1String("stopped")));
+        QVERIFY(button(panel, "nodeSecondFault")
+                    .toolTip()
+                    .contains(QLatin1String("cannot control its process")));
         QVERIFY(button(panel, "nodeCut").isEnabled());
     }
 

@@ -29,7 +29,7 @@ private Q_SLOTS:
         for (int i = 0; i < 50; ++i) {
             model.setFrame(runningFrame());
         }
-        QVERIFY2(count <= 3, "fifty pictures at once are no fifty refreshes");
+        QVERIFY2(count <= 3, "a burst of 50 frames must be throttled");
         const int before = count;
         QTRY_VERIFY_WITH_TIMEOUT(count > before, 60000);
     }

@@ -38,7 +38,7 @@ private Q_SLOTS:
     void accessibleNameIsRuleName() {
         RuleGlyph glyph;
         glyph.setRule(sim::Rule::Death);
-        QCOMPARE(glyph.accessibleName(), QStringLiteral("Death"));
+        QCOMPARE(glyph.accessibleName(), QStringLiteral("Declared dead"));
     }
 };
 

@@ -68,7 +68,7 @@ private Q_SLOTS:
         QCOMPARE(labelText(view, "compareFigure1-2"), QStringLiteral("12"));
         QCOMPARE(labelText(view, "compareFigure1-3"), QStringLiteral("10 fewer"));
         auto* chart = view.findChild<RunChart*>("compareChart0");
-        QCOMPARE(chart->accessibleValue(), QStringLiteral("this run: 2, No Lifeguard: 12"));
+        QCOMPARE(chart->accessibleValue(), QStringLiteral("This run: 2, Lifeguard disabled: 12"));
         model.setFrame(comparisonFrame(3, 30));
         QCOMPARE(labelText(view, "compareFigure1-2"), QStringLiteral("30"));
         model.setFrame(test::labFrame(16));

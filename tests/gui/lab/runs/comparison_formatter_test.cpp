@@ -32,14 +32,14 @@ private Q_SLOTS:
     }
 
     void reportsInvalidOptions() {
-        QCOMPARE(parseError(QStringLiteral("probeColour 1")),
-                 QStringLiteral("There is no option \"probeColour\"."));
+        QCOMPARE(parseError(QStringLiteral("probeColor 1")),
+                 QStringLiteral("Unknown option \"probeColor\"."));
         QCOMPARE(parseError(QStringLiteral("suspicionMult")),
-                 QStringLiteral("suspicionMult needs a value; here it is 4."));
+                 QStringLiteral("Missing value for suspicionMult (this run uses 4)."));
         QCOMPARE(parseError(QStringLiteral("suspicionMult many")),
-                 QStringLiteral("suspicionMult is a number."));
+                 QStringLiteral("Invalid value for suspicionMult: expected a whole number."));
         QCOMPARE(parseError(QStringLiteral("buddySystem off")),
-                 QStringLiteral("buddySystem is yes or no."));
+                 QStringLiteral("Invalid value for buddySystem: expected yes or no."));
         QVERIFY(!parseError(QStringLiteral("probeInterval soon")).isEmpty());
         QVERIFY(!parseError(QStringLiteral("timing slow")).isEmpty());
         QVERIFY(!parseError(QString()).isEmpty());
@@ -60,7 +60,7 @@ private Q_SLOTS:
         QVERIFY(ComparisonFormatter::headline(*comparison).startsWith(QStringLiteral("12 ")));
         comparison = test::labComparison(0, 0);
         QCOMPARE(ComparisonFormatter::headline(*comparison),
-                 QStringLiteral("No difference in what the nodes believe so far"));
+                 QStringLiteral("No difference in failure detection so far"));
         comparison->variant.now.suspicions = 7;
         QVERIFY(ComparisonFormatter::headline(*comparison).contains(QStringLiteral("7")));
     }
@@ -70,8 +70,8 @@ private Q_SLOTS:
         comparison->variant.now.datagrams *= 3;
         const auto metrics = ComparisonFormatter::metricRows(*comparison);
         QCOMPARE(metrics[0].difference, QStringLiteral("10 fewer"));
-        QCOMPARE(metrics[2].difference, QStringLiteral("the same"));
-        QCOMPARE(metrics[7].difference, QStringLiteral("67 % less"));
+        QCOMPARE(metrics[2].difference, QStringLiteral("same"));
+        QCOMPARE(metrics[7].difference, QStringLiteral("67% less"));
         QCOMPARE(metrics[4].difference, QString());
     }
 
@@ -88,7 +88,7 @@ private Q_SLOTS:
         comparison->variant.detections = {kill};
         const auto metrics = ComparisonFormatter::metricRows(*comparison);
         QCOMPARE(metrics[5].baseline, QStringLiteral("4.00 s"));
-        QCOMPARE(metrics[5].difference, QStringLiteral("1.00 s sooner"));
+        QCOMPARE(metrics[5].difference, QStringLiteral("1.00 s earlier"));
         QVERIFY(ComparisonFormatter::headline(*comparison).contains(QStringLiteral("4.00 s")));
     }
 

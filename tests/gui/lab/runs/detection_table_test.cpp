@@ -34,8 +34,8 @@ private Q_SLOTS:
         table.showKills(model, *comparison);
         QCOMPARE(table.rowCount(), 1);
         QCOMPARE(table.item(0, 0)->text(), QStringLiteral("n-03"));
-        QCOMPARE(table.item(0, 2)->text(), QStringLiteral("1.00 s against 2.00 s"));
-        QCOMPARE(table.item(0, 4)->text(), QStringLiteral("0 of 3 against 9.00 s"));
+        QCOMPARE(table.item(0, 2)->text(), QStringLiteral("1.00 s vs. 2.00 s"));
+        QCOMPARE(table.item(0, 4)->text(), QStringLiteral("0 of 3 vs. 9.00 s"));
     }
 
     void restartedNodeShowsNever() {

@@ -24,12 +24,12 @@ private Q_SLOTS:
         model.setFrame(test::labFrame(9));
         const sim::Mark suspicion{test::labSecond(2), 7, sim::MarkKind::Suspected, 3, 5};
         QCOMPARE(DisseminationFormatter::describeStart(model, suspicion, {}),
-                 QStringLiteral("n-05 suspects n-03"));
+                 QStringLiteral("n-05 suspected n-03"));
         QCOMPARE(DisseminationFormatter::glyph(suspicion.kind), Glyph::Suspect);
         const sim::Mark touch{test::labSecond(2), 7, sim::MarkKind::OtherFault, 3, 0};
         QVERIFY(DisseminationFormatter::describeStart(model, touch, {}).isEmpty());
         QCOMPARE(DisseminationFormatter::describeStart(model, touch, QStringLiteral("hello")),
-                 QStringLiteral("n-03 tells all: hello"));
+                 QStringLiteral("Broadcast from n-03: hello"));
     }
 
     void everyKindHasTitle() {
@@ -52,10 +52,10 @@ private Q_SLOTS:
                     .startsWith(QStringLiteral("40 of 40")));
         dissemination->informed = 30;
         QVERIFY(DisseminationFormatter::progress(*dissemination)
-                    .endsWith(QStringLiteral("it is told no more")));
+                    .endsWith(QStringLiteral("(dissemination has ended)")));
         dissemination->supersededCount = 4;
         QVERIFY(DisseminationFormatter::progress(*dissemination)
-                    .contains(QStringLiteral("4 have newer news")));
+                    .contains(QStringLiteral("4 received a newer update")));
         dissemination->searchProgress = 0.25;
         QVERIFY(DisseminationFormatter::progress(*dissemination).contains(QStringLiteral("25 %")));
         dissemination->notFound = true;
@@ -96,10 +96,10 @@ private Q_SLOTS:
         auto dissemination = test::labDissemination();
         const QString formula = DisseminationFormatter::formula(*dissemination);
         QVERIFY(formula.contains(QStringLiteral("1 / (1 + 39 e^(-3 t / 0.2 s))")));
-        QVERIFY(!formula.contains(QStringLiteral("more often")));
+        QVERIFY(!formula.contains(QStringLiteral("exceed the limit")));
         dissemination->transmissions = 10'000;
         QVERIFY(DisseminationFormatter::formula(*dissemination)
-                    .contains(QStringLiteral("told more often")));
+                    .contains(QStringLiteral("transmissions exceed the limit")));
     }
 };
 

@@ -47,12 +47,12 @@ private Q_SLOTS:
                                         makeMark(3, sim::MarkKind::OtherFault, 4)};
         model.setFrame(frameWithMarks(marks));
         list.refresh();
-        QCOMPARE(rowTexts(list), QStringList{"2.00 s  n-05 suspects n-03"});
+        QCOMPARE(rowTexts(list), QStringList{"2.00 s  n-05 suspected n-03"});
         marks.push_back(makeMark(4, sim::MarkKind::Died, 3, 6));
         model.setFrame(frameWithMarks(marks));
         list.refresh();
         QCOMPARE(rowTexts(list),
-                 (QStringList{"4.00 s  n-06 declares n-03 dead", "2.00 s  n-05 suspects n-03"}));
+                 (QStringList{"4.00 s  n-06 declared n-03 dead", "2.00 s  n-05 suspected n-03"}));
         model.setFrame(frameWithMarks({}));
         list.refresh();
         QCOMPARE(list.updates().rowCount(), 0);
@@ -65,7 +65,7 @@ private Q_SLOTS:
             {makeMark(1, sim::MarkKind::OtherFault, 2), makeMark(3, sim::MarkKind::OtherFault, 4)});
         sim::LabBranch branch;
         branch.id = 1;
-        branch.actions = {{{0, test::labSecond(3)}, *sim::readAction("broadcast n-0004 news 1")}};
+        branch.actions = {{{0, test::labSecond(3)}, *sim::readAction("broadcast n-0004 update 1")}};
         frame->branches = std::make_shared<const std::vector<sim::LabBranch>>(1, branch);
         sim::Script script;
         script.entries.push_back(
@@ -74,8 +74,8 @@ private Q_SLOTS:
         frame->script = std::make_shared<const sim::Script>(script);
         model.setFrame(frame);
         list.refresh();
-        QCOMPARE(rowTexts(list),
-                 (QStringList{"3.00 s  n-04 tells all: news 1", "1.00 s  n-02 tells all: hello"}));
+        QCOMPARE(rowTexts(list), (QStringList{"3.00 s  Broadcast from n-04: update 1",
+                                              "1.00 s  Broadcast from n-02: hello"}));
     }
 
     void selectionSyncsWithTrackedUpdate() {

@@ -59,11 +59,12 @@ private Q_SLOTS:
         QCOMPARE(view.findChild<QStackedWidget*>("disseminationStack")->currentIndex(), 0);
         model.setFrame(disseminationFrame());
         QCOMPARE(view.findChild<QStackedWidget*>("disseminationStack")->currentIndex(), 1);
-        QCOMPARE(viewLabelText(view, "disseminationTitle"), QStringLiteral("n-03 told all: hello"));
+        QCOMPARE(viewLabelText(view, "disseminationTitle"),
+                 QStringLiteral("Broadcast from n-03: hello"));
         QCOMPARE(viewLabelText(view, "disseminationFigure1-1"), QStringLiteral("0.38 s"));
         QCOMPARE(viewLabelText(view, "disseminationFigure1-2"), QStringLiteral("0.24 s"));
         QCOMPARE(view.findChild<RunChart*>("disseminationChart")->accessibleValue(),
-                 QStringLiteral("measured: 100 %, formula: 100 %"));
+                 QStringLiteral("Measured: 100%, Predicted: 100%"));
         QVERIFY(viewLabelText(view, "broadcastNote").isEmpty());
     }
 
@@ -77,7 +78,7 @@ private Q_SLOTS:
         dissemination->informed = 1;
         frame->dissemination = dissemination;
         model.setFrame(frame);
-        QVERIFY(viewLabelText(view, "broadcastNote").contains(QStringLiteral("stands still")));
+        QVERIFY(viewLabelText(view, "broadcastNote").contains(QStringLiteral("is paused")));
     }
 
     void liveLabDisablesBroadcastWithReason() {

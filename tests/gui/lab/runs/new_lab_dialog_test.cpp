@@ -49,16 +49,16 @@ private Q_SLOTS:
         QTest::mouseClick(dialog.findChild<QToolButton*>("labKind1"), Qt::LeftButton);
         QVERIFY(listen->isEnabled());
         QCOMPARE(dialog.request().bind, QStringLiteral("127.0.0.1"));
-        auto* description = dialog.findChild<QLabel*>("labKindSays");
-        QVERIFY(!description->text().contains("Whoever"));
+        auto* description = dialog.findChild<QLabel*>("labKindText");
+        QVERIFY(!description->text().contains("Anyone on this network"));
         listen->setCurrentIndex(1);
-        QVERIFY(description->text().contains("Whoever"));
+        QVERIFY(description->text().contains("Anyone on this network"));
         auto* label = dialog.findChild<QLineEdit*>("newLabLabel");
         label->setText(QStringLiteral("class"));
         const LabRequest read = dialog.request();
         QCOMPARE(read.bind, QStringLiteral("10.0.0.5"));
         QCOMPARE(read.label, QStringLiteral("class"));
-        dialog.findChild<QComboBox*>("newLabGuests")->setCurrentIndex(1);
+        dialog.findChild<QComboBox*>("newLabExternalNodes")->setCurrentIndex(1);
         QVERIFY(!label->isEnabled());
         QVERIFY(dialog.request().label.isEmpty());
     }
@@ -80,7 +80,7 @@ private Q_SLOTS:
         QTest::mouseClick(dialog.findChild<QToolButton*>("labKind1"), Qt::LeftButton);
         QCOMPARE(nodes->value(), NewLabDialog::kMaxLiveNodes);
         QVERIFY(!dialog.findChild<QSpinBox*>("newLabSeed")->isEnabled());
-        auto* appProtocol = dialog.findChild<QComboBox*>("newLabGuests");
+        auto* appProtocol = dialog.findChild<QComboBox*>("newLabExternalNodes");
         QVERIFY(appProtocol->isEnabled());
         appProtocol->setCurrentIndex(1);
         QCOMPARE(dialog.request().app, QStringLiteral("serf"));

@@ -60,8 +60,8 @@ private Q_SLOTS:
         QTest::keyClicks(options, QStringLiteral("suspicionMult x"));
         QTest::mouseClick(panel.findChild<QPushButton*>("compareStart"), Qt::LeftButton);
         QVERIFY(requested.isEmpty());
-        QCOMPARE(panel.findChild<QLabel*>("compareWrong")->text(),
-                 QStringLiteral("suspicionMult is a number."));
+        QCOMPARE(panel.findChild<QLabel*>("compareError")->text(),
+                 QStringLiteral("Invalid value for suspicionMult: expected a whole number."));
         options->clear();
         QTest::keyClicks(options, QStringLiteral("suspicionMult 9"));
         QTest::keyClick(options, Qt::Key_Return);

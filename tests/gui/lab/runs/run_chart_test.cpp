@@ -21,7 +21,7 @@ RunChart::Line makeRisingLine(const QString& name, double slope) {
 }
 
 void populateChart(RunChart& chart) {
-    chart.setTitle(QStringLiteral("False deaths"));
+    chart.setTitle(QStringLiteral("False positives"));
     chart.setLines(
         {makeRisingLine(QStringLiteral("this run"), 1), makeRisingLine(QStringLiteral("other"), 3)},
         0, 10);
@@ -43,7 +43,7 @@ private Q_SLOTS:
     void reportsAccessibleValue() {
         RunChart chart;
         populateChart(chart);
-        QCOMPARE(chart.accessibleName(), QStringLiteral("False deaths"));
+        QCOMPARE(chart.accessibleName(), QStringLiteral("False positives"));
         QCOMPARE(chart.accessibleValue(), QStringLiteral("this run: 10, other: 30"));
         chart.setCrosshair(2.0);
         QVERIFY(chart.accessibleValue().contains(QStringLiteral("this run: 2, other: 6")));

@@ -23,7 +23,7 @@ private Q_SLOTS:
         SpaceTimeLegend legend;
         legend.setSubject(QStringLiteral("n-07"));
         legend.resize(260, legend.height());
-        QVERIFY(legend.accessibleDescription().contains(QStringLiteral("believes n-07 suspect")));
+        QVERIFY(legend.accessibleDescription().contains(QStringLiteral("reports n-07 as suspect")));
         QVERIFY(countPixels(grabImage(legend), theme().suspF) > 50);
     }
 };

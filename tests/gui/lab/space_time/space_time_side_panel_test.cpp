@@ -38,11 +38,11 @@ private Q_SLOTS:
         QVERIFY(list->count() >= 5);
         // The node was cut off before the window began, so that event is not listed.
         for (int row = 0; row < list->count(); ++row) {
-            QVERIFY(!list->item(row)->text().contains(QStringLiteral("cut off")));
+            QVERIFY(!list->item(row)->text().contains(QStringLiteral("isolated")));
         }
         int lost = -1;
         for (int row = 0; row < list->count(); ++row) {
-            if (list->item(row)->text().contains(QStringLiteral("ping 88, lost"))) {
+            if (list->item(row)->text().contains(QStringLiteral("ping 88 (lost)"))) {
                 lost = row;
             }
         }
@@ -72,7 +72,7 @@ private Q_SLOTS:
         chart.setTrace(suspicionAndRefutation());
         side.onDigest();
         side.show();
-        auto* button = side.findChild<QPushButton*>("spaceTimeToDoubt");
+        auto* button = side.findChild<QPushButton*>("spaceTimeToSuspicion");
         QVERIFY(button->isVisible());
         QVERIFY(side.lastSuspicionTime() == instantFromSeconds(40));
         QSignalSpy requested(&side, &SpaceTimeSidePanel::lastSuspicionRequested);

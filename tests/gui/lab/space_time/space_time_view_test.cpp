@@ -77,7 +77,7 @@ private Q_SLOTS:
         model.setFrame(frame);
         QCOMPARE(view.chart().digest().lanes.size(), std::size_t{4});
         QCOMPARE(view.findChild<QComboBox*>("spaceTimeLanes")->itemText(0),
-                 QStringLiteral("4 of 6 lanes"));
+                 QStringLiteral("4 of 6 nodes"));
         QVERIFY(view.findChild<QListWidget*>("spaceTimeSteps")->count() >= 5);
         QVERIFY(view.findChild<QLabel*>("spaceTimeSummary")->text().contains("n-03"));
         QCOMPARE(findUnnamedWidgets(view), QStringList());

@@ -33,8 +33,8 @@ private Q_SLOTS:
         for (const TraceAnnotation& note : digest.annotations) {
             texts << TraceText::formatNote(model, *trace, note);
         }
-        QCOMPARE(texts, QStringList({"cut off", "ping 88, lost", "suspects n-03",
-                                     "refutes, incarnation 2"}));
+        QCOMPARE(texts, QStringList({"isolated", "ping 88 (lost)", "suspects n-03",
+                                     "refutes (incarnation 2)"}));
     }
 
     void toolTipShowsPayload() {
@@ -42,10 +42,10 @@ private Q_SLOTS:
         model.setFrame(labFrame(6));
         const auto trace = suspicionAndRefutation();
         const QString lost = TraceText::formatToolTip(model, 3, trace->messages[0]);
-        QVERIFY(lost.startsWith(QStringLiteral("n-02 \u2192 n-03, ping 88, lost")));
-        QVERIFY(lost.contains(QStringLiteral("never arrived")));
+        QVERIFY(lost.startsWith(QStringLiteral("n-02 \u2192 n-03, ping 88 (lost)")));
+        QVERIFY(lost.contains(QStringLiteral("Lost in transit")));
         const QString suspicion = TraceText::formatToolTip(model, 3, trace->messages[3]);
-        QVERIFY(suspicion.contains(QStringLiteral("It says: n-03 is suspect, incarnation 1")));
+        QVERIFY(suspicion.contains(QStringLiteral("Update: n-03 is suspect (incarnation 1)")));
         QVERIFY(suspicion.contains(QStringLiteral("60.0 ms")));
     }
 
@@ -57,13 +57,15 @@ private Q_SLOTS:
             return TraceText::formatSummary(model, trace,
                                             layoutTrace(trace, LaneFilter::Participants));
         };
-        QCOMPARE(summary(), QStringLiteral("n-03 is suspected and refutes it with incarnation 2."));
+        QCOMPARE(
+            summary(),
+            QStringLiteral("n-03 was suspected and refuted the suspicion with incarnation 2."));
         trace.stateChanges.resize(6);
-        QCOMPARE(summary(), QStringLiteral("Nobody doubts n-03 here."));
+        QCOMPARE(summary(), QStringLiteral("No node suspects n-03 in this time range."));
         for (auto& entry : trace.stateChanges) {
             entry.state = entry.observer == 3 ? entry.state : swim::State::Dead;
         }
-        QCOMPARE(summary(), QStringLiteral("5 node(s) hold n-03 for dead here."));
+        QCOMPARE(summary(), QStringLiteral("5 node(s) report n-03 as dead in this time range."));
     }
 };
 

@@ -24,12 +24,8 @@ sim::RecordedAction makeAction(int second, const char* line) {
 /// Builds a frame with the root branch and a child that forks at 12 s and kills n-0003.
 std::shared_ptr<sim::LabFrame> forkedFrame(sim::BranchId current) {
     auto frame = labFrame(3);
-    sim::LabBranch first{1,
-                         sim::kNoBranch,
-                         {},
-                         base::Instant(seconds(60)),
-                         "as the script says",
-                         {makeAction(3, "kill n-0001")}};
+    sim::LabBranch first{
+        1, sim::kNoBranch, {}, base::Instant(seconds(60)), "main", {makeAction(3, "kill n-0001")}};
     sim::LabBranch second{2,
                           1,
                           base::Instant(seconds(12)),
@@ -57,7 +53,7 @@ private Q_SLOTS:
         QCOMPARE(tree->topLevelItemCount(), 1);
         const QTreeWidgetItem* child = tree->topLevelItem(0)->child(0);
         QCOMPARE(child->text(0), QStringLiteral("branch 2"));
-        QCOMPARE(child->text(3), QStringLiteral("n-03 is killed"));
+        QCOMPARE(child->text(3), QStringLiteral("n-03 killed"));
         QVERIFY(child->font(0).bold());
         QVERIFY(!tree->topLevelItem(0)->font(0).bold());
     }

@@ -68,7 +68,7 @@ private Q_SLOTS:
         QTest::mouseClick(&bar.find<QPushButton>("labRun"), Qt::LeftButton);
         barRequest<sim::ResumePlayback>(requested, 0);
         bar.find<QComboBox>("labStepUnit").setCurrentIndex(1);
-        QTest::mouseClick(&bar.find<QToolButton>("labStepForth"), Qt::LeftButton);
+        QTest::mouseClick(&bar.find<QToolButton>("labStepForward"), Qt::LeftButton);
         QVERIFY(barRequest<sim::StepPlayback>(requested, 1).unit ==
                 sim::StepPlayback::Unit::ProbePeriod);
         QTest::mouseClick(&bar.find<QToolButton>("labStepBack"), Qt::LeftButton);
@@ -94,7 +94,7 @@ private Q_SLOTS:
         frame->branches = std::make_shared<const std::vector<sim::LabBranch>>(1, branch);
         bar.model.setFrame(frame);
         QVERIFY(undo.isEnabled());
-        QVERIFY(undo.toolTip().contains(QLatin1String("n-03 is killed")));
+        QVERIFY(undo.toolTip().contains(QLatin1String("n-03 killed")));
         QSignalSpy requested(&bar.model, &LabModel::requested);
         bar.page.activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&bar.page, kBarTimeoutMs));
@@ -126,7 +126,7 @@ private Q_SLOTS:
         frame->speed = 100;
         frame->achievedSpeed = 37.2;
         bar.model.setFrame(frame);
-        QCOMPARE(bar.find<QLabel>("labReached").text(), QStringLiteral("of 100×, 37× reached"));
+        QCOMPARE(bar.find<QLabel>("labReached").text(), QStringLiteral("actual: 37× of 100×"));
         QCOMPARE(bar.find<QComboBox>("labSpeed").currentText(), QStringLiteral("100×"));
         bar.model.setFrame(pausedFrame());
         QVERIFY(bar.find<QLabel>("labReached").isHidden());
@@ -137,11 +137,11 @@ private Q_SLOTS:
         auto frame = pausedFrame();
         frame->live = true;
         bar.model.setFrame(frame);
-        for (const char* name : {"labRun", "labStepBack", "labStepForth", "labSpeed", "labUndo",
+        for (const char* name : {"labRun", "labStepBack", "labStepForward", "labSpeed", "labUndo",
                                  "labBranches", "labTimeSlider"}) {
             auto& widget = bar.find<QWidget>(name);
             QVERIFY2(!widget.isEnabled(), name);
-            QVERIFY2(widget.toolTip().contains(QLatin1String("real sockets")), name);
+            QVERIFY2(widget.toolTip().contains(QLatin1String("live lab runs in real time")), name);
         }
     }
 
@@ -151,7 +151,7 @@ private Q_SLOTS:
         frame->speed = 100;
         frame->achievedSpeed = 37;
         bar.model.setFrame(frame);
-        QTRY_VERIFY_WITH_TIMEOUT(bar.find<QLabel>("labSpeedWord").isHidden(), kBarTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(bar.find<QLabel>("labSpeedCaption").isHidden(), kBarTimeoutMs);
         QVERIFY(bar.page.minimumSizeHint().width() <= 840);
         QVERIFY(bar.find<QWidget>("labTimeSlider").width() >= 120);
     }

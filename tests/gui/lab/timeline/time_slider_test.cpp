@@ -107,7 +107,7 @@ private Q_SLOTS:
         const QPoint at(static_cast<int>(slider.clusters().at(0).x), 10);
         QHelpEvent help(QEvent::ToolTip, at, slider.mapToGlobal(at));
         QCoreApplication::sendEvent(&slider, &help);
-        QVERIFY(QToolTip::text().contains(QLatin1String("n-02 is killed")));
+        QVERIFY(QToolTip::text().contains(QLatin1String("n-02 killed")));
         QToolTip::hideText();
     }
 

@@ -34,11 +34,10 @@ private Q_SLOTS:
         LabModel model;
         model.setFrame(labFrame(3));
         const sim::Mark mark{base::Instant{}, 1, sim::MarkKind::Suspected, 2, 3};
-        QCOMPARE(TimeText::formatMark(model, mark),
-                 QStringLiteral("n-02 is suspected, first by n-03"));
+        QCOMPARE(TimeText::formatMark(model, mark), QStringLiteral("n-02 first suspected by n-03"));
         const sim::Mark cut{base::Instant{}, 1, sim::MarkKind::OtherFault, sim::kNoHost,
                             sim::kNoHost};
-        QCOMPARE(TimeText::formatMark(model, cut), QStringLiteral("the network changes"));
+        QCOMPARE(TimeText::formatMark(model, cut), QStringLiteral("network conditions changed"));
     }
 };
 

@@ -17,8 +17,8 @@ private Q_SLOTS:
     void formatsDurations_data() {
         QTest::addColumn<qint64>("milliseconds");
         QTest::addColumn<QString>("text");
-        QTest::newRow("nothing") << qint64(0) << "0.0 s";
-        QTest::newRow("before the start") << qint64(-5) << "0.0 s";
+        QTest::newRow("zero") << qint64(0) << "0.0 s";
+        QTest::newRow("negative") << qint64(-5) << "0.0 s";
         QTest::newRow("seconds") << qint64(3249) << "3.2 s";
         QTest::newRow("just under a minute") << qint64(59999) << "59.9 s";
         QTest::newRow("minutes") << qint64(668000) << "11 min 08 s";

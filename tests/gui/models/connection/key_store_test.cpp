@@ -19,7 +19,7 @@ class KeyStoreTest : public QObject {
         QSignalSpy fetched(&store, &KeyStore::fetched);
         store.fetch(profile);
         if (fetched.isEmpty() && !fetched.wait(30000)) {
-            return {"no answer"};
+            return {"timed out"};
         }
         return fetched.first().at(1).value<Keys>();
     }
@@ -73,7 +73,7 @@ private Q_SLOTS:
         QSignalSpy warned(store.get(), &KeyStore::warningChanged);
         store->keep("a", {"first"});
         QTRY_COMPARE(warned.count(), 1);
-        QVERIFY(store->warning().endsWith("key kept until you quit"));
+        QVERIFY(store->warning().endsWith("The key is kept in memory until you quit."));
         QCOMPARE(fetch(*store, "a"), Keys{"first"});
         QVERIFY(keyring.entries.isEmpty());
         QCOMPARE(fetch(*store, "b"), Keys());
@@ -95,7 +95,9 @@ private Q_SLOTS:
         QSignalSpy warned(&store, &KeyStore::warningChanged);
         store.keep("swimscope-test", {QByteArray(16, 'k')});
         QTRY_VERIFY_WITH_TIMEOUT(!warned.isEmpty(), 30000);
-        QCOMPARE(store.warning(), KeyStore::tr("No system keyring - key kept until you quit"));
+        QCOMPARE(store.warning(),
+                 KeyStore::tr(
+                     "No system keyring is available. The key is kept in memory until you quit."));
         QCOMPARE(fetch(store, "swimscope-test"), Keys{QByteArray(16, 'k')});
         QCOMPARE(fetch(store, "swimscope-other"), Keys());
     }

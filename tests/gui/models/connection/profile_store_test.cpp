@@ -106,8 +106,8 @@ private Q_SLOTS:
         QTest::newRow("no name") << QByteArray("{\"swimscopeProfile\": 1}");
         QTest::newRow("wrong type")
             << QByteArray("{\"swimscopeProfile\": 1, \"name\": \"a\", \"seeds\": 3}");
-        QTest::newRow("unknown contact")
-            << QByteArray("{\"swimscopeProfile\": 1, \"name\": \"a\", \"contact\": \"shout\"}");
+        QTest::newRow("unknown mode")
+            << QByteArray("{\"swimscopeProfile\": 1, \"name\": \"a\", \"mode\": \"invalid\"}");
         QTest::newRow("too large") << QByteArray(300 * 1024, ' ');
     }
     void leavesInvalidFileUnchanged() {
@@ -145,7 +145,7 @@ private Q_SLOTS:
         const ClusterProfile profile =
             profileFromJson("{\"swimscopeProfile\": 1, \"name\": \"a\"}", error);
         QCOMPARE(error, QString());
-        QCOMPARE(profile.settings.mode, AccessMode::ObserveTcp);
+        QCOMPARE(profile.settings.mode, AccessMode::Observe);
     }
 
     void migratesLastConnection() {
@@ -160,7 +160,7 @@ private Q_SLOTS:
         migrateLastConnection(store);
         QCOMPARE(store.profiles().size(), 1);
         QCOMPARE(store.profiles().first().name, QStringLiteral("blue"));
-        QCOMPARE(store.profiles().first().settings.mode, AccessMode::ObserveTcp);
+        QCOMPARE(store.profiles().first().settings.mode, AccessMode::Observe);
         QCOMPARE(store.remove(store.profiles().first().id), QString());
         migrateLastConnection(store);
         QVERIFY(store.profiles().isEmpty());

@@ -103,7 +103,7 @@ private Q_SLOTS:
         QCOMPARE(formatTimeAgo(1, 180'001), QStringLiteral("3 min ago"));
         QCOMPARE(formatTimeAgo(1, 2 * 3'600'000 + 1), QStringLiteral("2 h ago"));
         QVERIFY(!formatTimeAgo(1, 90'000'000).contains("ago"));
-        QCOMPARE(accessModeLabel(AccessMode::Observe), QStringLiteral("Tap"));
+        QCOMPARE(accessModeLabel(AccessMode::Observe), QStringLiteral("Observe"));
     }
 };
 

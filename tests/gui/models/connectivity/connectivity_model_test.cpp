@@ -133,7 +133,8 @@ private Q_SLOTS:
         QCOMPARE(model.anomalies()[0].kind, LinkAnomaly::OneWay);
         addProbeResult(events, "a", "b", Verdict::Reachable, 400);
         model.apply(events.take());
-        QVERIFY2(model.anomalies().empty(), "one slow ping is no slow way");
+        QVERIFY2(model.anomalies().empty(),
+                 "a single slow ping must not count as an asymmetric link");
         addProbeResult(events, "a", "b", Verdict::Reachable, 300);
         model.apply(events.take());
         QCOMPARE(model.anomalies().size(), std::size_t{1});
@@ -180,7 +181,7 @@ private Q_SLOTS:
         QVERIFY(model.isMeasuring());
         QCOMPARE(model.count(), 2);
         QCOMPARE(model.unansweredPairs(), qint64{0});
-        model.apply(events.commandResult(7, /*ok=*/false, "nobody answers").take());
+        model.apply(events.commandResult(7, /*ok=*/false, "no node is responding").take());
         QVERIFY(!model.isMeasuring());
         QVERIFY(!model.failure().empty());
     }

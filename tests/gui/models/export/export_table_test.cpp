@@ -17,10 +17,10 @@ class ExportTableTest : public QObject {
 
     /// Returns a single-column table with one row per cell.
     static ExportTable makeTable(const std::vector<QVariant>& cells) {
-        return makeExportTable(
-            QStringLiteral("words"),
-            std::vector<ExportField<QVariant>>{{"said", [](const QVariant& cell) { return cell; }}},
-            cells);
+        return makeExportTable(QStringLiteral("values"),
+                               std::vector<ExportField<QVariant>>{
+                                   {"value", [](const QVariant& cell) { return cell; }}},
+                               cells);
     }
     static QByteArray csv(const ExportTable& table) {
         QBuffer buffer;
@@ -29,7 +29,7 @@ class ExportTableTest : public QObject {
         return buffer.data();
     }
     static QByteArray csv(const QVariant& cell) {
-        return csv(makeTable({cell})).mid(qstrlen("said\r\n")).chopped(2);
+        return csv(makeTable({cell})).mid(qstrlen("value\r\n")).chopped(2);
     }
 
 private Q_SLOTS:
@@ -40,12 +40,12 @@ private Q_SLOTS:
         QTest::newRow("comma") << QVariant("a, b") << QByteArray("\"a, b\"");
         QTest::newRow("quotes") << QVariant("say \"hi\"") << QByteArray("\"say \"\"hi\"\"\"");
         QTest::newRow("lines") << QVariant("a\nb") << QByteArray("\"a\nb\"");
-        QTest::newRow("letters") << QVariant(QString::fromUtf8("köln 北京"))
-                                 << QByteArray("köln 北京");
+        QTest::newRow("non-ASCII")
+            << QVariant(QString::fromUtf8("köln 北京")) << QByteArray("köln 北京");
         QTest::newRow("unknown") << QVariant() << QByteArray();
-        QTest::newRow("truth") << QVariant(true) << QByteArray("true");
+        QTest::newRow("boolean") << QVariant(true) << QByteArray("true");
         QTest::newRow("number") << exportNumber(12.34567) << QByteArray("12.346");
-        QTest::newRow("less than nothing") << QVariant(-3) << QByteArray("-3");
+        QTest::newRow("negative") << QVariant(-3) << QByteArray("-3");
         QTest::newRow("time") << exportTime(1767323045678)
                               << QByteArray("2026-01-02T03:04:05.678Z");
         QTest::newRow("no time") << exportTime(0) << QByteArray();
@@ -72,17 +72,17 @@ private Q_SLOTS:
         const QString text = toJson(makeTable({QStringLiteral("=a"), QVariant(), QVariant(7)}));
         const QJsonArray rows = QJsonDocument::fromJson(text.toUtf8()).array();
         QCOMPARE(rows.size(), 3);
-        QCOMPARE(rows[0].toObject()["said"].toString(), QStringLiteral("=a"));
+        QCOMPARE(rows[0].toObject()["value"].toString(), QStringLiteral("=a"));
         QVERIFY(rows[1].toObject().isEmpty());
-        QCOMPARE(rows[2].toObject()["said"].toInt(), 7);
+        QCOMPARE(rows[2].toObject()["value"].toInt(), 7);
         QCOMPARE(text.count('\n'), 5);
     }
 
     void formatsForClipboard() {
-        QCOMPARE(toTsv(makeTable({QStringLiteral("a\tb\nc")})), QStringLiteral("said\na b c\n"));
+        QCOMPARE(toTsv(makeTable({QStringLiteral("a\tb\nc")})), QStringLiteral("value\na b c\n"));
         QCOMPARE(toTsv(makeTable({})), QString());
         QCOMPARE(toJson(makeTable({})), QString());
-        QCOMPARE(csv(makeTable({})), QByteArray("said\r\n"));
+        QCOMPARE(csv(makeTable({})), QByteArray("value\r\n"));
     }
 
     void exportsBytesAsTextOrHex() {
@@ -105,9 +105,9 @@ private Q_SLOTS:
             return error.isEmpty() && file.open(QIODevice::ReadOnly) ? file.readAll()
                                                                      : error.toUtf8();
         };
-        QCOMPARE(saved("a.csv"), QByteArray("said\r\na\r\n"));
-        QCOMPARE(saved("a"), QByteArray("said\r\na\r\n"));
-        QCOMPARE(saved("a.JSON"), QByteArray("[\n{\"said\":\"a\"}\n]\n"));
+        QCOMPARE(saved("a.csv"), QByteArray("value\r\na\r\n"));
+        QCOMPARE(saved("a"), QByteArray("value\r\na\r\n"));
+        QCOMPARE(saved("a.JSON"), QByteArray("[\n{\"value\":\"a\"}\n]\n"));
     }
 
     void writeFailureLeavesNoFile() {

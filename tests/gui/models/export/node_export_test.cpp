@@ -37,11 +37,11 @@ private Q_SLOTS:
         QCOMPARE(node["address"].toString(), QStringLiteral("10.0.0.1:7946"));
         QCOMPARE(node["since"].toString(), QStringLiteral("2026-01-02T03:04:06.500Z"));
         QCOMPARE(node["agree"].toInt(), 1);
-        QCOMPARE(node["of"].toInt(), 2);
-        QCOMPARE(node["accusers"].toArray(), QJsonArray{"o1"});
+        QCOMPARE(node["observers"].toInt(), 2);
+        QCOMPARE(node["suspectedBy"].toArray(), QJsonArray{"o1"});
         QCOMPARE(node["incarnation"].toInt(), 7);
         QCOMPARE(node["tags"].toObject()["k"].toString(), QStringLiteral("v"));
-        QVERIFY(!node.contains("rttMs") && !node.contains("lastHeard"));
+        QVERIFY(!node.contains("rttMs") && !node.contains("lastSeen"));
     }
 
     void exportsMeasurementsAsNumbers() {

@@ -38,10 +38,10 @@ private Q_SLOTS:
         QCOMPARE(complete("name:\"web ").candidates, QStringList{"\"web 2\""});
         QVERIFY(complete("rtt>").candidates.isEmpty());
         QCOMPARE(complete("ag").candidates, QStringList{"agree<"});
-        QCOMPARE(complete("he").candidates, QStringList{"heard>"});
-        QCOMPARE(complete("ac").candidates, QStringList{"accuser:"});
-        QCOMPARE(complete("agree:").candidates, (QStringList{"all", "split"}));
-        QCOMPARE(complete("accuser:w").candidates, (QStringList{"web-1", "\"web 2\""}));
+        QCOMPARE(complete("la").candidates, QStringList{"lastseen>"});
+        QCOMPARE(complete("su").candidates, QStringList{"suspectedby:"});
+        QCOMPARE(complete("agree:").candidates, (QStringList{"all", "partial"}));
+        QCOMPARE(complete("suspectedby:w").candidates, (QStringList{"web-1", "\"web 2\""}));
     }
 
     void completionsAreValidSyntax() {

@@ -44,20 +44,20 @@ private Q_SLOTS:
                                << "<state:'suspect'>";
         QTest::newRow("upper case field") << "State:Dead"
                                           << "<state:'Dead'>";
-        QTest::newRow("two signs") << "rtt>=50"
-                                   << "<rtt>='50'>";
+        QTest::newRow("two-character operator") << "rtt>=50"
+                                                << "<rtt>='50'>";
         QTest::newRow("tag") << "tag.role:db"
                              << "<tag.role:'db'>";
-        QTest::newRow("signs") << "!(a|b) c"
-                               << "!(<'a'>|<'b'>)<'c'>";
+        QTest::newRow("operators") << "!(a|b) c"
+                                   << "!(<'a'>|<'b'>)<'c'>";
         QTest::newRow("quotes") << "\"free text\" name:\"a b|c\""
                                 << "<'free text'><name:'a b|c'>";
         QTest::newRow("address is text") << "10.0.0.1:7946"
                                          << "<'10.0.0.1:7946'>";
         QTest::newRow("ipv6 is text") << "[::1]:7946"
                                       << "<'[::1]:7946'>";
-        QTest::newRow("sign inside a word") << "web-1"
-                                            << "<'web-1'>";
+        QTest::newRow("hyphen inside a word") << "web-1"
+                                              << "<'web-1'>";
         QTest::newRow("value with colon") << "address:10.0.0.1:1"
                                           << "<address:'10.0.0.1:1'>";
     }
@@ -68,10 +68,10 @@ private Q_SLOTS:
     }
 
     void reportsIncompleteInput() {
-        QVERIFY(tokenizeFilter("\"open").error.contains("not closed"));
+        QVERIFY(tokenizeFilter("\"open").error.contains("Missing closing quotation mark"));
         QVERIFY(tokenizeFilter("name:").error.contains("name:"));
         QVERIFY(tokenizeFilter("rtt>= ").error.contains("rtt>="));
-        QVERIFY(tokenizeFilter("name:\"").error.contains("not closed"));
+        QVERIFY(tokenizeFilter("name:\"").error.contains("Missing closing quotation mark"));
     }
 
     void termsRoundTrip() {

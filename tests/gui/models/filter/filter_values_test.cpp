@@ -15,14 +15,14 @@ class FilterValuesTest : public QObject {
 
 private Q_SLOTS:
     void parsesDurations() {
-        QCOMPARE(value("heard", "10").value(), 10000.0);
-        QCOMPARE(value("heard", "1.5s").value(), 1500.0);
-        QCOMPARE(value("heard", "200MS").value(), 200.0);
-        QCOMPARE(value("heard", "2m").value(), 120000.0);
-        QCOMPARE(value("heard", "1h").value(), 3600000.0);
-        QCOMPARE(value("heard", "1d").value(), 86400000.0);
-        QVERIFY(!value("heard", "s"));
-        QVERIFY(!value("heard", "soon"));
+        QCOMPARE(value("lastseen", "10").value(), 10000.0);
+        QCOMPARE(value("lastseen", "1.5s").value(), 1500.0);
+        QCOMPARE(value("lastseen", "200MS").value(), 200.0);
+        QCOMPARE(value("lastseen", "2m").value(), 120000.0);
+        QCOMPARE(value("lastseen", "1h").value(), 3600000.0);
+        QCOMPARE(value("lastseen", "1d").value(), 86400000.0);
+        QVERIFY(!value("lastseen", "s"));
+        QVERIFY(!value("lastseen", "soon"));
     }
 
     void parsesPercentagesAndNumbers() {
@@ -34,7 +34,7 @@ private Q_SLOTS:
 
     void acceptsOperatorAfterColon() {
         const FilterToken token =
-            normalizeComparison({FilterToken::Kind::Term, "heard", ":", ">=10s"});
+            normalizeComparison({FilterToken::Kind::Term, "lastseen", ":", ">=10s"});
         QCOMPARE(token.comparison, QStringLiteral(">="));
         QCOMPARE(token.value, QStringLiteral("10s"));
         const FilterToken plain = normalizeComparison({FilterToken::Kind::Term, "rtt", ":", "10"});

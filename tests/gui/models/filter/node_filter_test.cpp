@@ -39,12 +39,12 @@ private Q_SLOTS:
     void distinguishesIncompleteFromInvalid() {
         for (const char* text :
              {"state:", "state:sus", "rtt>", "(state:dead", "state:dead |", "!", "\"half",
-              "name:\"half", "state:dead tag.role=", "agree:sp", "heard:>"}) {
+              "name:\"half", "state:dead tag.role=", "agree:pa", "lastseen:>"}) {
             const auto parsed = NodeFilter::parse(QString::fromLatin1(text));
             QVERIFY2(parsed.incomplete && !parsed.error.isEmpty(), text);
         }
-        for (const char* text : {"state:purple", "colour:red", "rtt>fast", "| a", "a )",
-                                 "state:sus a", "state<dead"}) {
+        for (const char* text :
+             {"state:purple", "color:red", "rtt>fast", "| a", "a )", "state:sus a", "state<dead"}) {
             const auto parsed = NodeFilter::parse(QString::fromLatin1(text));
             QVERIFY2(!parsed.incomplete && !parsed.error.isEmpty(), text);
         }
@@ -58,14 +58,14 @@ private Q_SLOTS:
         QTest::newRow("empty") << "" << true;
         QTest::newRow("state") << "state:suspect" << true;
         QTest::newRow("other state") << "state:alive" << false;
-        QTest::newRow("state without case") << "STATE=Suspect" << true;
-        QTest::newRow("name whole") << "name:db" << false;
-        QTest::newRow("name inside") << "name~DB" << true;
+        QTest::newRow("case-insensitive state") << "STATE=Suspect" << true;
+        QTest::newRow("exact name") << "name:db" << false;
+        QTest::newRow("name substring") << "name~DB" << true;
         QTest::newRow("address") << "address~10.0.3" << true;
         QTest::newRow("tag") << "tag.role:db" << true;
-        QTest::newRow("tag key without case") << "tag.ROLE:DB" << true;
+        QTest::newRow("case-insensitive tag key") << "tag.ROLE:DB" << true;
         QTest::newRow("missing tag") << "tag.rack:1" << false;
-        QTest::newRow("missing tag turned round") << "!tag.rack:1" << true;
+        QTest::newRow("negated missing tag") << "!tag.rack:1" << true;
         QTest::newRow("zone") << "zone:b" << true;
         QTest::newRow("rtt above") << "rtt>50" << true;
         QTest::newRow("rtt below") << "rtt<50" << false;
@@ -77,25 +77,26 @@ private Q_SLOTS:
         QTest::newRow("free text in tags") << "zone=b" << true;
         QTest::newRow("free text in the address") << "3.7:79" << true;
         QTest::newRow("free text in the state") << "susp" << true;
-        QTest::newRow("free text nowhere") << "\"db 3\"" << false;
+        QTest::newRow("free text without match") << "\"db 3\"" << false;
         QTest::newRow("and") << "state:suspect rtt>100" << false;
         QTest::newRow("or") << "rtt>100 | state:suspect" << true;
-        QTest::newRow("and binds closer") << "state:suspect | state:dead rtt>100" << true;
-        QTest::newRow("brackets") << "(state:suspect | state:dead) rtt>100" << false;
-        QTest::newRow("not brackets") << "!(rtt>100 | name~web)" << true;
-        QTest::newRow("twice not") << "!!state:suspect" << true;
-        QTest::newRow("share that agrees") << "agree<100" << true;
-        QTest::newRow("share in percent") << "agree>66% agree<67%" << true;
-        QTest::newRow("not all agree") << "agree:split" << true;
-        QTest::newRow("all agree") << "agree:all" << false;
-        QTest::newRow("accuser") << "accuser:WEB-1" << true;
-        QTest::newRow("no accuser") << "accuser:web" << false;
-        QTest::newRow("part of an accuser") << "accuser~web" << true;
-        QTest::newRow("silent in seconds") << "heard>10" << true;
-        QTest::newRow("silent with a unit") << "heard>10s heard<1m heard>=12000ms" << true;
-        QTest::newRow("silent for longer") << "heard>1h" << false;
-        QTest::newRow("a sign behind a colon") << "heard:>10s agree:<=67 rtt:>50" << true;
-        QTest::newRow("the sentence of the header")
+        QTest::newRow("and has higher precedence") << "state:suspect | state:dead rtt>100" << true;
+        QTest::newRow("parentheses") << "(state:suspect | state:dead) rtt>100" << false;
+        QTest::newRow("negated parentheses") << "!(rtt>100 | name~web)" << true;
+        QTest::newRow("double negation") << "!!state:suspect" << true;
+        QTest::newRow("agreement") << "agree<100" << true;
+        QTest::newRow("agreement in percent") << "agree>66% agree<67%" << true;
+        QTest::newRow("partial agreement") << "agree:partial" << true;
+        QTest::newRow("full agreement") << "agree:all" << false;
+        QTest::newRow("suspected by") << "suspectedby:WEB-1" << true;
+        QTest::newRow("not suspected by") << "suspectedby:web" << false;
+        QTest::newRow("suspected by substring") << "suspectedby~web" << true;
+        QTest::newRow("last seen in seconds") << "lastseen>10" << true;
+        QTest::newRow("last seen with a unit")
+            << "lastseen>10s lastseen<1m lastseen>=12000ms" << true;
+        QTest::newRow("last seen too recently") << "lastseen>1h" << false;
+        QTest::newRow("operator after a colon") << "lastseen:>10s agree:<=67 rtt:>50" << true;
+        QTest::newRow("documented example")
             << "state:suspect name~db tag.role:db rtt>50 !state:left" << true;
     }
     void evaluatesExpressions() {
@@ -107,57 +108,63 @@ private Q_SLOTS:
 
     void reportsSyntaxErrors_data() {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("saying");
-        QTest::newRow("field") << "colour:red"
-                               << "“colour” is no field; there are state, name";
+        QTest::addColumn<QString>("expectedError");
+        QTest::newRow("field") << "color:red"
+                               << "Unknown field “color”. Valid fields: state, name";
         QTest::newRow("state") << "state:ill"
-                               << "“ill” is no state; there are alive, suspect";
+                               << "Unknown state “ill”. Valid states: alive, suspect";
         QTest::newRow("number") << "rtt>fast"
-                                << "rtt needs a number, such as rtt>50";
-        QTest::newRow("time") << "heard>fast"
-                              << "heard needs a time, such as heard>10s";
-        QTest::newRow("agreement") << "agree:never"
-                                   << "agree needs a number, such as agree<100";
-        QTest::newRow("comparison of accuser") << "accuser>3"
-                                               << "accuser cannot be compared with >";
+                                << "Invalid value for “rtt”: expected a number (example: rtt>50)";
+        QTest::newRow("time")
+            << "lastseen>fast"
+            << "Invalid value for “lastseen”: expected a duration (example: lastseen>10s)";
+        QTest::newRow("agreement")
+            << "agree:never"
+            << "Invalid value for “agree”: expected a number (example: agree<100)";
+        QTest::newRow("comparison of suspectedby")
+            << "suspectedby>3"
+            << "Field “suspectedby” does not support the “>” operator";
         QTest::newRow("comparison of text") << "name>3"
-                                            << "name cannot be compared with >";
+                                            << "Field “name” does not support the “>” operator";
         QTest::newRow("comparison of number") << "rtt~3"
-                                              << "rtt cannot be compared with ~";
+                                              << "Field “rtt” does not support the “~” operator";
         QTest::newRow("comparison of state") << "state~al"
-                                             << "state cannot be compared with ~";
-        QTest::newRow("open bracket") << "(state:dead"
-                                      << "A bracket is not closed";
-        QTest::newRow("closing bracket") << "state:dead)"
-                                         << "A closing bracket has no opening one";
-        QTest::newRow("nothing in brackets") << "()"
-                                             << "A term is missing";
+                                             << "Field “state” does not support the “~” operator";
+        QTest::newRow("unclosed parenthesis") << "(state:dead"
+                                              << "Missing closing parenthesis";
+        QTest::newRow("unmatched parenthesis") << "state:dead)"
+                                               << "Unmatched closing parenthesis";
+        QTest::newRow("empty parentheses") << "()"
+                                           << "Expected a condition";
         QTest::newRow("nothing after or") << "a |"
-                                          << "A term is missing";
+                                          << "Expected a condition";
         QTest::newRow("nothing before or") << "| a"
-                                           << "A term is missing";
+                                           << "Expected a condition";
         QTest::newRow("nothing after not") << "!"
-                                           << "A term is missing";
+                                           << "Expected a condition";
         QTest::newRow("quote") << "\"a"
-                               << "A quotation mark is not closed";
-        QTest::newRow("depth") << QString(10000, '(') << "Too many brackets";
-        QTest::newRow("signs") << QString(10000, '!') << "Too many brackets or signs";
+                               << "Missing closing quotation mark";
+        QTest::newRow("depth") << QString(10000, '(')
+                               << "The filter expression is nested too deeply";
+        QTest::newRow("repeated negation")
+            << QString(10000, '!') << "The filter expression is nested too deeply";
     }
     void reportsSyntaxErrors() {
         QFETCH(QString, text);
-        QFETCH(QString, saying);
+        QFETCH(QString, expectedError);
         const QString error = NodeFilter::parse(text).error;
-        QVERIFY2(error.startsWith(saying), qPrintable(error));
+        QVERIFY2(error.startsWith(expectedError), qPrintable(error));
     }
 
     void onlyLastSeenIsTimeDependent() {
-        QVERIFY(NodeFilter::parse("state:dead | heard>10s").filter.isTimeDependent());
+        QVERIFY(NodeFilter::parse("state:dead | lastseen>10s").filter.isTimeDependent());
         QVERIFY(!NodeFilter::parse("agree<100").filter.isTimeDependent());
     }
 
     void missingValueNeverMatches() {
         const NodeRecord unmeasured;
-        for (const char* text : {"heard>0", "heard<100", "agree<100", "agree:all", "agree:split"}) {
+        for (const char* text :
+             {"lastseen>0", "lastseen<100", "agree<100", "agree:all", "agree:partial"}) {
             QVERIFY2(!NodeFilter::parse(text).filter.matches(unmeasured, kNow), text);
         }
         QVERIFY(!NodeFilter::parse("rtt<50").filter.matches(unmeasured, kNow));
@@ -177,9 +184,10 @@ private Q_SLOTS:
         QCOMPARE(nodeFilterTerm(node, Model::StateColumn, kNow), QStringLiteral("state:suspect"));
         QCOMPARE(nodeFilterTerm(node, Model::Name, kNow), QStringLiteral("name:db-3"));
         QCOMPARE(nodeFilterTerm(node, Model::Rtt, kNow), QStringLiteral("rtt>=60"));
-        QCOMPARE(nodeFilterTerm(node, Model::LastSeen, kNow), QStringLiteral("heard>=12"));
-        QCOMPARE(nodeFilterTerm(node, Model::Agreement, kNow), QStringLiteral("agree:split"));
-        QCOMPARE(nodeFilterTerm(node, Model::SuspectedBy, kNow), QStringLiteral("accuser:web-1"));
+        QCOMPARE(nodeFilterTerm(node, Model::LastSeen, kNow), QStringLiteral("lastseen>=12"));
+        QCOMPARE(nodeFilterTerm(node, Model::Agreement, kNow), QStringLiteral("agree:partial"));
+        QCOMPARE(nodeFilterTerm(node, Model::SuspectedBy, kNow),
+                 QStringLiteral("suspectedby:web-1"));
         QCOMPARE(nodeFilterTerm(node, Model::Tags, kNow),
                  QStringLiteral("tags:\"role=db zone=b\""));
         QCOMPARE(nodeFilterTerm(node, Model::TimeInState, kNow), QString());

@@ -47,7 +47,8 @@ private Q_SLOTS:
     void redactsKeys() {
         m_model->add(ConsoleModel::Input, "keys add c2VjcmV0c2VjcmV0");
         m_model->add(ConsoleModel::Input, "keys list");
-        QCOMPARE(rows(*m_model, {0}), (QStringList{"(a line with a key, not shown)", "keys list"}));
+        QCOMPARE(rows(*m_model, {0}),
+                 (QStringList{"(input hidden because it may contain a key)", "keys list"}));
         QCOMPARE(m_model->history(), QStringList{"keys list"});
     }
 

@@ -86,13 +86,13 @@ private Q_SLOTS:
         QCOMPARE(cell("severity").toString(), QStringLiteral("warning"));
         QCOMPARE(cell("node").toString(), QStringLiteral("a"));
         QCOMPARE(cell("state").toString(), QStringLiteral("dead"));
-        QVERIFY(!cell("times").isValid());
+        QVERIFY(!cell("count").isValid());
     }
 
     void cellFilterTextMatchesItsLine() {
         EventBuilder events;
         for (int i = 0; i < 3; ++i) {
-            events.addSwimEvent(swim::Rejected{{}, swimscope::base::phrase("no key of ours fits")});
+            events.addSwimEvent(swim::Rejected{{}, swimscope::base::phrase("no matching key")});
         }
         applyEvents(events.joined("a"));
         QCOMPARE(m_model->rowCount(), 2);
@@ -119,7 +119,7 @@ private Q_SLOTS:
     void attributesLocalProbes() {
         EventBuilder events;
         applyEvents(events.started("me").suspected("a", "me"));
-        QCOMPARE(rows(*m_model, {EventLogModel::Source}), (QStringList{"session", "own probe"}));
+        QCOMPARE(rows(*m_model, {EventLogModel::Source}), (QStringList{"session", "local probe"}));
     }
 
     void filtersAllColumnsIgnoringCase() {
@@ -127,7 +127,7 @@ private Q_SLOTS:
         applyEvents(events.joined("web-1").joined("db-1").suspected("web-1", "db-1"));
         m_model->setFilter("SUSPECT");
         QCOMPARE(log(), QStringList{"suspect web-1"});
-        m_model->setFilter("heard from db");
+        m_model->setFilter("gossip from db");
         QCOMPARE(log(), QStringList{"suspect web-1"});
         applyEvents(events.died("web-1").left("other"));
         QCOMPARE(log(), (QStringList{"suspect web-1", "dead web-1"}));
@@ -142,11 +142,11 @@ private Q_SLOTS:
         events.after(60000);
         applyEvents(events.add(diagnosis::Change{diagnosis::Change::Kind::Died, happened, "a",
                                                  diagnosis::Severity::Warning,
-                                                 swimscope::base::phrase("nobody reaches it")}));
+                                                 swimscope::base::phrase("node unreachable")}));
         QCOMPARE(log(), QStringList{"dead a"});
         const QModelIndex cell = m_model->index(0, EventLogModel::Detail);
         QCOMPARE(cell.data(EventLogModel::TimeRole).toLongLong(), kStart);
-        QCOMPARE(cell.data().toString(), QStringLiteral("Nobody reaches it"));
+        QCOMPARE(cell.data().toString(), QStringLiteral("Node unreachable"));
         QCOMPARE(cell.data(EventLogModel::StateRole).toInt(), int(swim::State::Dead));
     }
 
@@ -159,7 +159,7 @@ private Q_SLOTS:
         const auto died = [](const char* node, swimscope::base::Instant at) {
             return diagnosis::Change{diagnosis::Change::Kind::Died, at, node,
                                      diagnosis::Severity::Warning,
-                                     swimscope::base::phrase("nobody reaches it")};
+                                     swimscope::base::phrase("node unreachable")};
         };
         applyEvents(events.add(died("later", second)).add(died("sooner", first)));
         QCOMPARE(log(), (QStringList{"dead sooner", "dead later"}));
@@ -169,12 +169,12 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.joined("a"));
         const auto happened = events.after(1000).instant();
-        const auto refused = swim::Rejected{{}, swimscope::base::phrase("no key of ours fits")};
+        const auto refused = swim::Rejected{{}, swimscope::base::phrase("no matching key")};
         applyEvents(events.after(1000).joined("b").addSwimEvent(refused));
         const auto number = m_model->index(1, 0).data(EventLogModel::NumberRole).toULongLong();
         diagnosis::Change died{diagnosis::Change::Kind::Died, happened, "c",
                                diagnosis::Severity::Warning,
-                               swimscope::base::phrase("nobody reaches it")};
+                               swimscope::base::phrase("node unreachable")};
         applyEvents(events.after(1000).addSwimEvent(refused).add(died).joined("d"));
         QCOMPARE(log(), (QStringList{"join a", "dead c", "join b", "rejected ", "join d"}));
         QCOMPARE(m_model->rowOf(number), 2);
@@ -188,7 +188,7 @@ private Q_SLOTS:
                                 events.instant(),
                                 {},
                                 diagnosis::Severity::Critical,
-                                swimscope::base::phrase("split in two"),
+                                swimscope::base::phrase("network partition"),
                                 {"db-1", "db-2"}};
         applyEvents(events.joined("c").add(split));
         const QModelIndex cell = m_model->index(1, EventLogModel::Node);
@@ -204,7 +204,7 @@ private Q_SLOTS:
         const auto change = [&](const char* node) {
             return diagnosis::Change{diagnosis::Change::Kind::Died, events.instant(), node,
                                      diagnosis::Severity::Warning,
-                                     swimscope::base::phrase("nobody reaches it")};
+                                     swimscope::base::phrase("node unreachable")};
         };
         applyEvents(events.died("a").after(2000).add(change("a")).add(change("b")));
         QCOMPARE(log(), (QStringList{"dead a", "dead b"}));
@@ -221,7 +221,7 @@ private Q_SLOTS:
                                                events.instant(),
                                                {},
                                                diagnosis::Severity::Critical,
-                                               swimscope::base::phrase("split in two")}));
+                                               swimscope::base::phrase("network partition")}));
         m_model->setGroup(EventLogModel::Members);
         QCOMPARE(log(), QStringList{"join a"});
         m_model->setGroup(EventLogModel::Findings);
@@ -330,20 +330,20 @@ private Q_SLOTS:
     void retranslatesLines() {
         EventBuilder events;
         swimscope::swim::Rejected event;
-        event.reason = swimscope::base::phrase("the datagram is empty");
+        event.reason = swimscope::base::phrase("empty packet");
         applyEvents(events.joined("a").addSwimEvent(event).addSwimEvent(event));
         const auto detail = [&] {
             return m_model->index(1, EventLogModel::Detail).data().toString();
         };
-        QVERIFY2(detail().startsWith("the datagram is empty (2 times"), qPrintable(detail()));
+        QVERIFY2(detail().startsWith("empty packet (2 times"), qPrintable(detail()));
         UppercaseTranslator translator;
         QCoreApplication::installTranslator(&translator);
         m_model->retranslate();
         QCoreApplication::removeTranslator(&translator);
         QCOMPARE(m_model->index(0, EventLogModel::Kind).data().toString(), QString("JOIN"));
         QCOMPARE(m_model->index(0, EventLogModel::Node).data().toString(), QString("a"));
-        QVERIFY2(detail().startsWith("THE DATAGRAM IS EMPTY"), qPrintable(detail()));
-        m_model->setFilter("DATAGRAM");
+        QVERIFY2(detail().startsWith("EMPTY PACKET"), qPrintable(detail()));
+        m_model->setFilter("PACKET");
         QCOMPARE(m_model->rowCount(), 1);
     }
 

@@ -36,25 +36,25 @@ private Q_SLOTS:
         QCOMPARE(
             line(EventBuilder().joined("web-1", 3)),
             QStringLiteral(
-                "join / web-1 / web-1 is alive at 10.0.0.1:7946, incarnation 3 / own member / 0"));
-        QCOMPARE(
-            line(EventBuilder().after(50).suspected("web-1", "db-1", 5000)),
-            QStringLiteral("suspect / web-1 / Suspected by db-1; declared dead in 5.0 s unless "
-                           "it refutes / heard from db-1 / 2"));
+                "join / web-1 / web-1 is alive at 10.0.0.1:7946 (incarnation 3) / local node / 0"));
+        QCOMPARE(line(EventBuilder().after(50).suspected("web-1", "db-1", 5000)),
+                 QStringLiteral("suspect / web-1 / Suspected by db-1; will be declared dead in 5.0 "
+                                "s unless refuted / gossip from db-1 / 2"));
         QCOMPARE(line(EventBuilder().confirmed("web-1", "db-2", 2000)),
-                 QStringLiteral("confirm / web-1 / db-2 suspects it too (confirmation 1); declared "
-                                "dead in 2.0 s / heard from db-2 / 1"));
+                 QStringLiteral("confirm / web-1 / Suspicion confirmed by db-2 (confirmation 1); "
+                                "times out in 2.0 s / gossip from db-2 / 1"));
         QCOMPARE(line(EventBuilder().refuted("web-1", 4)),
-                 QStringLiteral("refute / web-1 / Answered the suspicion with incarnation 4 / own "
-                                "member / 1"));
+                 QStringLiteral(
+                     "refute / web-1 / Refuted the suspicion with incarnation 4 / local node / 1"));
         QCOMPARE(line(EventBuilder().died("web-1")),
-                 QStringLiteral("dead / web-1 / Declared dead by db-1 / heard from db-1 / 2"));
+                 QStringLiteral("dead / web-1 / Declared dead by db-1 / gossip from db-1 / 2"));
         QCOMPARE(line(EventBuilder().left("web-1")),
-                 QStringLiteral("leave / web-1 / Left on its own / own member / 0"));
+                 QStringLiteral("leave / web-1 / Left gracefully / local node / 0"));
         QCOMPARE(line(EventBuilder().updated("web-1", "hello")),
-                 QStringLiteral("update / web-1 / Metadata is now: hello / own member / 0"));
+                 QStringLiteral("update / web-1 / Metadata updated: hello / local node / 0"));
         QCOMPARE(line(EventBuilder().reaped("web-1")),
-                 QStringLiteral("forget / web-1 / Our member has forgotten it / own member / 0"));
+                 QStringLiteral(
+                     "reap / web-1 / Reaped from the local node's member list / local node / 0"));
     }
 
     void logsPushPullButNotPolls() {
@@ -67,10 +67,10 @@ private Q_SLOTS:
     void distinguishesLocalProbesFromGossip() {
         const auto local =
             makeEventLine(EventBuilder().suspected("web-1", "me").take().front(), "me");
-        QCOMPARE(local->source, QStringLiteral("own probe"));
+        QCOMPARE(local->source, QStringLiteral("local probe"));
         const auto gossip =
             makeEventLine(EventBuilder().suspected("web-1", "db-1").take().front(), "me");
-        QCOMPARE(gossip->source, QStringLiteral("heard from db-1"));
+        QCOMPARE(gossip->source, QStringLiteral("gossip from db-1"));
     }
 
     void describesPollerEvents() {
@@ -87,25 +87,25 @@ private Q_SLOTS:
         gossip.sender = "db-2";
         gossip.incarnation = 3;
         QCOMPARE(describe(gossip),
-                 QStringLiteral("suspect / web-1 / db-1 suspects it at incarnation 3 "
-                                "/ heard from db-2 / 2"));
+                 QStringLiteral(
+                     "suspect / web-1 / Suspected by db-1 (incarnation 3) / gossip from db-2 / 2"));
         gossip.isFirst = false;
         EventBuilder again;
         again.add(poller::PollerEvent(gossip));
         QVERIFY(!makeEventLine(again.take().front(), {}));
         poller::FetchFailed silent;
         silent.name = "web-1";
-        silent.reason = base::verbatim("it refused");
-        QVERIFY2(describe(silent).startsWith("unanswered / web-1 / it refused"),
+        silent.reason = base::verbatim("connection refused");
+        QVERIFY2(describe(silent).startsWith("poll failed / web-1 / connection refused"),
                  qPrintable(describe(silent)));
         silent.presumedDown = true;
         QVERIFY(!makeEventLine(EventBuilder().add(poller::PollerEvent(silent)).take().front(), {}));
         EventBuilder examined;
         examined.add(events::EndpointDiagnosed{
             1, swimscope::test::makeEndpointDiagnosis(
-                   "10.0.0.1:7946", swimscope::diagnosis::CauseCode::Label, "another label")});
+                   "10.0.0.1:7946", swimscope::diagnosis::CauseCode::Label, "label mismatch")});
         const QString text = line(examined);
-        QVERIFY2(text.startsWith("diagnosis /  / another label"), qPrintable(text));
+        QVERIFY2(text.startsWith("diagnosis /  / label mismatch"), qPrintable(text));
         const events::EndpointDiagnosed corrected{1, {}, /*mended=*/true};
         QCOMPARE(line(EventBuilder().add(corrected)), QStringLiteral("no line"));
     }
@@ -148,17 +148,17 @@ private Q_SLOTS:
 
     void describesLocalNodeEvents() {
         QCOMPARE(line(EventBuilder().addSwimEvent(swim::SelfRefuted{5, "db-1"})),
-                 QStringLiteral("accused / me / db-1 accused us; we answered with incarnation 5 / "
-                                "heard from db-1 / 1"));
-        QCOMPARE(line(EventBuilder().addSwimEvent(swim::HealthChanged{0})),
-                 QStringLiteral("health / me / Our health score is 0, healthy / own member / 0"));
-        QCOMPARE(line(EventBuilder().addSwimEvent(swim::HealthChanged{2})),
-                 QStringLiteral(
-                     "health / me / Our health score is 2: probes wait longer / own member / 1"));
+                 QStringLiteral("suspected / me / The local node refuted a suspicion from db-1 "
+                                "with incarnation 5 / gossip from db-1 / 1"));
         QCOMPARE(
-            line(EventBuilder().addSwimEvent(swim::ProbeFailed{"a", 3, 1})),
-            QStringLiteral("probe / a / No answer to our probe; 1 of 3 helpers reported back / "
-                           "own probe / 1"));
+            line(EventBuilder().addSwimEvent(swim::HealthChanged{0})),
+            QStringLiteral("health / me / Local health score is 0 (healthy) / local node / 0"));
+        QCOMPARE(line(EventBuilder().addSwimEvent(swim::HealthChanged{2})),
+                 QStringLiteral("health / me / Local health score is 2 (degraded); probing is "
+                                "slowed / local node / 1"));
+        QCOMPARE(line(EventBuilder().addSwimEvent(swim::ProbeFailed{"a", 3, 1})),
+                 QStringLiteral("probe / a / Probe failed: no ack received; 1 of 3 indirect probes "
+                                "returned a nack / local probe / 1"));
     }
 
     void describesMessagesAndUserEvents() {
@@ -169,17 +169,17 @@ private Q_SLOTS:
         QCOMPARE(line(EventBuilder().userEvent("deploy", "v42")),
                  QStringLiteral("user event /  / deploy: v42 / gossip / 0"));
         QCOMPARE(line(EventBuilder().status("a", "failed")),
-                 QStringLiteral("status / a / Serf calls it failed / Serf / 1"));
+                 QStringLiteral("status / a / Serf status: failed / Serf / 1"));
         QCOMPARE(line(EventBuilder().demoNode("demo-1", false)),
-                 QStringLiteral("demo / demo-1 / Stopped without a leave / session / 0"));
+                 QStringLiteral("demo / demo-1 / Stopped without a graceful leave / session / 0"));
     }
 
     void logsOnlyFailedCommands() {
         QCOMPARE(line(EventBuilder().commandResult(1, true, "fine")), QStringLiteral("no line"));
         QCOMPARE(line(EventBuilder().commandResult(1, false, "soon", /*final=*/false)),
                  QStringLiteral("no line"));
-        QCOMPARE(line(EventBuilder().commandResult(1, false, "not sent: web-1 has left")),
-                 QStringLiteral("command /  / not sent: web-1 has left / own command / 2"));
+        QCOMPARE(line(EventBuilder().commandResult(1, false, "Cannot send: web-1 has left")),
+                 QStringLiteral("command /  / Cannot send: web-1 has left / user / 2"));
     }
 
     void skipsFrequentAndUnrelatedEvents() {

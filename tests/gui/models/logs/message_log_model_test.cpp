@@ -37,8 +37,8 @@ private Q_SLOTS:
         m_model->addSentMessage(3, "", /*reliable=*/false, "all");
         QCOMPARE(
             rows(*m_model, {Log::Direction, Log::Peer, Log::Delivery, Log::Bytes, Log::Preview}),
-            (QStringList{"out web-1 stream 5 hello", "out web-1 packet 2 01 02",
-                         "out everyone gossip 3 all"}));
+            (QStringList{"out web-1 TCP 5 hello", "out web-1 UDP 2 01 02",
+                         "out all nodes gossip 3 all"}));
         QCOMPARE(m_model->unreadCount(), 0);
     }
 
@@ -64,25 +64,25 @@ private Q_SLOTS:
         swimscope::apps::UserEvent deploy{"deploy", {}, 1, /*coalesce=*/false};
         deploy.historical = true;
         applyEvents(events.addAppEvent(deploy));
-        QCOMPARE(result(0), QStringLiteral("from before we came"));
+        QCOMPARE(result(0), QStringLiteral("sent before this session"));
     }
 
     void showsPendingUntilResult() {
         m_model->addSentMessage(1, "web-1", /*reliable=*/true, "x");
-        QCOMPARE(result(0), QStringLiteral("under way"));
+        QCOMPARE(result(0), QStringLiteral("sending"));
     }
 
     void updatesRowFromCommandResults() {
         m_model->addSentMessage(41, "", /*reliable=*/false, "x");
         QSignalSpy changed(m_model.get(), &QAbstractItemModel::dataChanged);
         EventBuilder events;
-        applyEvents(events.commandResult(41, true, "queued, retold 3 times", /*final=*/false)
+        applyEvents(events.commandResult(41, true, "queued, transmitted 3 times", /*final=*/false)
                         .commandResult(40, true, "?"));
-        QCOMPARE(result(0), QStringLiteral("queued, retold 3 times"));
+        QCOMPARE(result(0), QStringLiteral("queued, transmitted 3 times"));
         QCOMPARE(changed.count(), 1);
-        applyEvents(events.commandResult(41, true, "retold 8 of 8 times")
+        applyEvents(events.commandResult(41, true, "transmitted 8 of 8 times")
                         .commandResult(41, false, "too late"));
-        QCOMPARE(result(0), QStringLiteral("retold 8 of 8 times"));
+        QCOMPARE(result(0), QStringLiteral("transmitted 8 of 8 times"));
         QVERIFY(!m_model->index(0, 0).data(Log::FailedRole).toBool());
     }
 
@@ -90,9 +90,9 @@ private Q_SLOTS:
         m_model->addSentMessage(1, "web-1", /*reliable=*/true, "x");
         m_model->addSentMessage(2, "web-1", /*reliable=*/true, "x");
         EventBuilder events;
-        applyEvents(
-            events.commandResult(1, false, "not sent: web-1 has left").commandResult(2, false, ""));
-        QCOMPARE(result(0), QStringLiteral("not sent: web-1 has left"));
+        applyEvents(events.commandResult(1, false, "Cannot send: web-1 has left")
+                        .commandResult(2, false, ""));
+        QCOMPARE(result(0), QStringLiteral("Cannot send: web-1 has left"));
         QCOMPARE(result(1), QStringLiteral("not sent"));
         QVERIFY(m_model->index(0, 0).data(Log::FailedRole).toBool());
     }
@@ -101,7 +101,7 @@ private Q_SLOTS:
         m_model->addSentMessage(1, "web-1", /*reliable=*/false, "x");
         EventBuilder events;
         applyEvents(events.commandResult(1, true, ""));
-        QCOMPARE(result(0), QStringLiteral("sent, no receipt exists"));
+        QCOMPARE(result(0), QStringLiteral("sent (unacknowledged)"));
     }
 
     void showsReceivedMessages() {
@@ -115,9 +115,8 @@ private Q_SLOTS:
                         .addAppEvent(silence));
         QCOMPARE(
             rows(*m_model, {Log::Direction, Log::Peer, Log::Delivery, Log::Result, Log::Preview}),
-            (QStringList{"in web-1 packet – hi", "in 10.0.0.7:7946 stream – raw",
-                         "in – event – deploy: v42",
-                         "in ?:0 packet – Alertmanager silence: 0a ff"}));
+            (QStringList{"in web-1 UDP – hi", "in 10.0.0.7:7946 TCP – raw",
+                         "in – event – deploy: v42", "in ?:0 UDP – Alertmanager silence: 0a ff"}));
     }
 
     void escapesMarkupInToolTips() {
@@ -135,9 +134,8 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.commandResult(1, true, "written to web-1"));
         m_model->abandonPending();
-        QCOMPARE(
-            rows(*m_model, {Log::Result}),
-            (QStringList{"written to web-1", "unknown: the session ended before it was said"}));
+        QCOMPARE(rows(*m_model, {Log::Result}),
+                 (QStringList{"written to web-1", "unknown (session ended)"}));
     }
 
     void countsUnreadMessages() {
@@ -194,7 +192,7 @@ private Q_SLOTS:
     void showsSentUserEvents() {
         m_model->addSentEvent(1, "deploy", "v42");
         QCOMPARE(rows(*m_model, {Log::Direction, Log::Peer, Log::Delivery, Log::Preview}),
-                 QStringList{"out everyone event deploy: v42"});
+                 QStringList{"out all nodes event deploy: v42"});
         EventBuilder events;
         applyEvents(events.commandResult(1, true, "event deploy is queued for gossip"));
         QCOMPARE(result(0), QStringLiteral("event deploy is queued for gossip"));

@@ -120,7 +120,7 @@ private Q_SLOTS:
         QCOMPARE(json.size(), 2);
         const QJsonObject first = json[0].toObject();
         QCOMPARE(first["node"].toString(), QStringLiteral("b"));
-        QCOMPARE(first["of"].toInt(), 2);
+        QCOMPARE(first["observers"].toInt(), 2);
         QCOMPARE(first["observer"].toString(), QStringLiteral("a"));
         QCOMPARE(first["state"].toString(), QStringLiteral("dead"));
         QCOMPARE(first["incarnation"].toInt(), 7);
@@ -159,14 +159,14 @@ private Q_SLOTS:
     void marksPartialResponses() {
         MemberViewsModel model;
         EventBuilder events;
-        addPollRound(events, {MemberViewBuilder("a").truncate("the stream ended early"),
+        addPollRound(events, {MemberViewBuilder("a").truncate("truncated response"),
                               MemberViewBuilder("b").add("a").add("b")});
         applyAndRefresh(model, events);
         QVERIFY(model.isPartial(model.columnOf("a")));
         QVERIFY(!model.isPartial(model.columnOf("b")));
         QCOMPARE(model.cellDetails(0, model.columnOf("a")).partialReason,
-                 QStringLiteral("the stream ended early"));
-        QVERIFY(toTsv(model.exportRows({0})).contains("the stream ended early"));
+                 QStringLiteral("truncated response"));
+        QVERIFY(toTsv(model.exportRows({0})).contains("truncated response"));
     }
 
     void tracksPollProgress() {

@@ -17,16 +17,19 @@ private Q_SLOTS:
         ViewCellDetails details;
         details.observer = QStringLiteral("cache-4");
         details.node = QStringLiteral("edge-3");
-        QVERIFY(MemberViewsText::explainCell(details).contains("does not list"));
+        QVERIFY(MemberViewsText::explainCell(details).contains(
+            "edge-3 is not in the member list of cache-4"));
         details.cell.listed = true;
         details.cell.state = poller::ReportedState::Dead;
         details.cell.incarnation = 2;
         details.selfReported = details.cell;
         details.selfReported->state = poller::ReportedState::Alive;
         details.selfReported->incarnation = 4;
-        QVERIFY(MemberViewsText::explainCell(details).contains("edge-3 at 4 beats dead at 2"));
+        QVERIFY(MemberViewsText::explainCell(details).contains(
+            "edge-3 reports itself alive at incarnation 4, which will override this entry (dead at "
+            "incarnation 2)"));
         details.selfReported->incarnation = 2;
-        QVERIFY(MemberViewsText::explainCell(details).contains("refutes"));
+        QVERIFY(MemberViewsText::explainCell(details).contains("will refute"));
         QCOMPARE(MemberViewsText::describeCell(details.cell),
                  QStringLiteral("dead at incarnation 2"));
     }
@@ -35,9 +38,11 @@ private Q_SLOTS:
         ViewCellDetails details;
         QCOMPARE(MemberViewsText::describeFirstReport(details), QString());
         details.firstReporter = QStringLiteral("db-1");
-        QVERIFY(MemberViewsText::describeFirstReport(details).startsWith("db-1, by its table"));
+        QVERIFY(MemberViewsText::describeFirstReport(details).startsWith("db-1 at "));
+        QVERIFY(MemberViewsText::describeFirstReport(details).endsWith("(via push/pull)"));
         details.firstReportViaGossip = true;
-        QVERIFY(MemberViewsText::describeFirstReport(details).startsWith("db-1, by its own word"));
+        QVERIFY(MemberViewsText::describeFirstReport(details).startsWith("db-1 at "));
+        QVERIFY(MemberViewsText::describeFirstReport(details).endsWith("(via gossip)"));
     }
 
     void formatsShortAges() {
@@ -52,11 +57,11 @@ private Q_SLOTS:
         poller::PollProgress progress;
         const diagnosis::ResponseCount responses{20, 22};
         QCOMPARE(MemberViewsText::pollSummary(responses, progress),
-                 QStringLiteral("20 of 22 answer, sweeping"));
+                 QStringLiteral("20/22 responding · polling…"));
         progress.done = true;
         progress.elapsed = std::chrono::milliseconds(1900);
         QCOMPARE(MemberViewsText::pollSummary(responses, progress),
-                 QStringLiteral("20 of 22 answer, swept in 1.9 s"));
+                 QStringLiteral("20/22 responding · polled in 1.9 s"));
     }
 };
 

@@ -36,8 +36,8 @@ private Q_SLOTS:
                                    << "web-10";
         QTest::newRow("addresses") << "10.0.0.9:7946"
                                    << "10.0.0.10:7946";
-        QTest::newRow("without case") << "Apple"
-                                      << "banana";
+        QTest::newRow("case-insensitive") << "Apple"
+                                          << "banana";
         QTest::newRow("shorter first") << "web"
                                        << "web-1";
         QTest::newRow("leading zeros") << "n007"

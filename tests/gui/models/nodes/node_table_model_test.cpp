@@ -204,7 +204,7 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.joined("a").joined("b"));
         QCOMPARE(m_model->setFilter("name:a"), QString());
-        QVERIFY(!m_model->setFilter("name:a colour:red").isEmpty());
+        QVERIFY(!m_model->setFilter("name:a color:red").isEmpty());
         QCOMPARE(m_model->filterText(), QStringLiteral("name:a"));
         QCOMPARE(table(), (QStringList{"alive a"}));
     }
@@ -256,7 +256,7 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(
             events.joined("a").joined("b").probeAcked("a", 1).after(5000).probeAcked("b", 1));
-        QCOMPARE(m_model->setFilter("heard>10s"), QString());
+        QCOMPARE(m_model->setFilter("lastseen>10s"), QString());
         QCOMPARE(m_model->rowCount(), 0);
         m_model->tick(kStart + 11000);
         QCOMPARE(rows(*m_model, {NodeTableModel::Name}), QStringList{"a"});
@@ -289,7 +289,7 @@ private Q_SLOTS:
         m_model->sort(NodeTableModel::Agreement, Qt::AscendingOrder);
         QCOMPARE(rows(*m_model, {NodeTableModel::Name, NodeTableModel::Agreement}),
                  (QStringList{"z 2/4", "y 3/4", "x 4/4"}));
-        QCOMPARE(m_model->setFilter("agree:split accuser:d"), QString());
+        QCOMPARE(m_model->setFilter("agree:partial suspectedby:d"), QString());
         QCOMPARE(rows(*m_model, {NodeTableModel::Name}), QStringList{"z"});
         QCOMPARE(m_model->reportedStates("z").size(), std::size_t{4});
         m_model->setFilter({});

@@ -48,7 +48,7 @@ private Q_SLOTS:
         QCOMPARE(cellText(record, NodeTableModel::Loss), QStringLiteral("–"));
         record.addSample({1, 0.8});
         record.verdict = {diagnosis::Verdict::Dead};
-        QCOMPARE(cellText(record, NodeTableModel::Rtt), QStringLiteral("no answer"));
+        QCOMPARE(cellText(record, NodeTableModel::Rtt), QStringLiteral("no response"));
         QCOMPARE(cellText(record, NodeTableModel::Loss), QStringLiteral("100"));
         record.verdict = {diagnosis::Verdict::Left};
         QCOMPARE(cellText(record, NodeTableModel::Rtt), QStringLiteral("–"));
@@ -100,7 +100,7 @@ private Q_SLOTS:
         record.addSuspecter({"db-1", Suspecter::Source::Gossip, false});
         record.addSuspecter({"db-2", Suspecter::Source::Gossip, false});
         QCOMPARE(accessibleSummary(record, 4200),
-                 QStringLiteral("web-07, suspect for 3.2 s, accused by db-1, db-2"));
+                 QStringLiteral("web-07, suspect for 3.2 s, suspected by db-1, db-2"));
         QCOMPARE(nodeCellData(record, 0, NodeTableModel::AccessibleSummaryRole, 4200).toString(),
                  accessibleSummary(record, 4200));
     }
@@ -116,7 +116,7 @@ private Q_SLOTS:
         record.clearSuspecters();
         QCOMPARE(display(NodeTableModel::Agreement), TextFormat::placeholder());
         QCOMPARE(display(NodeTableModel::LastSeen), TextFormat::placeholder());
-        QCOMPARE(toolTip(NodeTableModel::SuspectedBy), QStringLiteral("Nobody accuses it"));
+        QCOMPARE(toolTip(NodeTableModel::SuspectedBy), QStringLiteral("Not suspected by any node"));
         record.verdict = {diagnosis::Verdict::Suspect};
         diagnosis::NodeEvaluation status;
         status.agreeing = 2;
@@ -129,14 +129,15 @@ private Q_SLOTS:
         QCOMPARE(display(NodeTableModel::Agreement), QStringLiteral("2/5"));
         QCOMPARE(
             nodeCellData(record, NodeTableModel::Agreement, Qt::AccessibleTextRole, 0).toString(),
-            QStringLiteral("2 of 5 observers hold it suspect"));
+            QStringLiteral("Reported as suspect by 2 of 5 nodes"));
         QCOMPARE(display(NodeTableModel::LastSeen), QStringLiteral("3.0 s"));
         QCOMPARE(display(NodeTableModel::SuspectedBy), QStringLiteral("db-1, db-2 +7"));
-        QVERIFY2(toolTip(NodeTableModel::SuspectedBy).contains("db-1 suspects it (first hand)"),
-                 qPrintable(toolTip(NodeTableModel::SuspectedBy)));
-        QVERIFY(
-            toolTip(NodeTableModel::SuspectedBy).contains("db-2 declared it dead (by its table)"));
-        QVERIFY(accessibleSummary(record, 9000).contains("2 of 5 observers agree"));
+        QVERIFY2(
+            toolTip(NodeTableModel::SuspectedBy).contains("Suspected by db-1 (reported directly)"),
+            qPrintable(toolTip(NodeTableModel::SuspectedBy)));
+        QVERIFY(toolTip(NodeTableModel::SuspectedBy)
+                    .contains("Declared dead by db-2 (from its member list)"));
+        QVERIFY(accessibleSummary(record, 9000).contains("2 of 5 nodes agree"));
     }
 
     void alignsNumbersRight() {
@@ -166,7 +167,7 @@ private Q_SLOTS:
         NodeRecord record = makeWebNode();
         QVERIFY(nodeCellData(record, NodeTableModel::Rtt, Qt::ToolTipRole, 0)
                     .toString()
-                    .contains("No round"));
+                    .contains("No RTT samples"));
         record.addSample({1000, 2});
         const QString tip =
             nodeCellData(record, NodeTableModel::Rtt, Qt::ToolTipRole, 4200).toString();

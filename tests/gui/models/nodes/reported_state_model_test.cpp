@@ -127,11 +127,10 @@ private Q_SLOTS:
         QCOMPARE(first.data(ReportedStateModel::ObserverRole).toString(), QStringLiteral("b"));
         QCOMPARE(first.data(ReportedStateModel::StateTextRole).toString(),
                  QStringLiteral("suspect (4)"));
-        QCOMPARE(first.data(ReportedStateModel::RemarkRole).toString(),
-                 QStringLiteral("first hand"));
+        QCOMPARE(first.data(ReportedStateModel::RemarkRole).toString(), QStringLiteral("direct"));
         QCOMPARE(first.data(ReportedStateModel::AgeRole).toString(), QStringLiteral("> 3.0 s"));
         QCOMPARE(first.data(Qt::AccessibleTextRole).toString(),
-                 QStringLiteral("b: suspect (4) for more than 3.0 s, first hand"));
+                 QStringLiteral("b: suspect (4) for more than 3.0 s, direct"));
         ReportedStateModel silent;
         silent.setEntries(collect({{MemberViewBuilder("d")}}, record), 5000);
         QCOMPARE(silent.index(0).data(ReportedStateModel::AgeRole).toString(), QString());

@@ -34,8 +34,7 @@ private Q_SLOTS:
     }
 
     void alertsOncePerFailure() {
-        QCOMPARE(collectAlerts(StatusBuilder().dead("a"), 600),
-                 QStringList{"The member a is gone"});
+        QCOMPARE(collectAlerts(StatusBuilder().dead("a"), 600), QStringList{"Node a is down"});
     }
 
     void raisesNoAlertForAnAcknowledgedNode() {
@@ -50,7 +49,7 @@ private Q_SLOTS:
     void batchesSimultaneousConditions() {
         collectAlerts(StatusBuilder().dead("a"), 2);
         QCOMPARE(collectAlerts(StatusBuilder().dead("a").dead("b"), 60),
-                 QStringList{"The member a is gone|The member b is gone"});
+                 QStringList{"Node a is down|Node b is down"});
     }
 
     void ignoresTransientConditions() {
@@ -63,7 +62,7 @@ private Q_SLOTS:
         QCOMPARE(collectAlerts(StatusBuilder().dead("a", began(1)), 60).size(), 1);
         collectAlerts(StatusBuilder(), 30);
         QCOMPARE(collectAlerts(StatusBuilder().dead("a", began(90)), 60),
-                 QStringList{"The member a is gone"});
+                 QStringList{"Node a is down"});
     }
 
     void suppressesRecurrenceWithinDedupWindow() {
@@ -78,7 +77,7 @@ private Q_SLOTS:
         QCOMPARE(collectAlerts(StatusBuilder().dead("a"), 5).size(), 1);
         const StatusBuilder both = StatusBuilder().dead("a").dead("b");
         QCOMPARE(collectAlerts(both, 5).size(), 0);
-        QCOMPARE(collectAlerts(both, 10), QStringList{"The member b is gone"});
+        QCOMPARE(collectAlerts(both, 10), QStringList{"Node b is down"});
     }
 
     void ignoresMinorFindings() {
@@ -102,9 +101,9 @@ private Q_SLOTS:
         const StatusBuilder unhealthy = StatusBuilder().dead("a");
         QCOMPARE(collectAlerts(unhealthy, 60).size(), 1);
         StatusBuilder disconnected = unhealthy;
-        disconnected.headline(Severity::Critical, base::phrase("nobody answers"))
+        disconnected.headline(Severity::Critical, base::phrase("connection lost"))
             .connectionLost({});
-        QCOMPARE(collectAlerts(disconnected, 900), QStringList{"Nobody answers"});
+        QCOMPARE(collectAlerts(disconnected, 900), QStringList{"Connection lost"});
         QCOMPARE(collectAlerts(unhealthy, 60), QStringList());
     }
 

@@ -23,7 +23,7 @@ class ClusterHeadlineTest : public QObject {
     }
     static StatusBuilder criticalStatus() {
         return std::move(
-            StatusBuilder().headline(Severity::Critical, base::phrase("something is wrong")));
+            StatusBuilder().headline(Severity::Critical, base::phrase("cluster unhealthy")));
     }
 
 private Q_SLOTS:
@@ -35,9 +35,9 @@ private Q_SLOTS:
 
     void showsStartTime() {
         const auto headline = makeHeadline(
-            StatusBuilder().headline(Severity::Warning, base::phrase("one member is gone"),
+            StatusBuilder().headline(Severity::Warning, base::phrase("one node is down"),
                                      base::Instant(std::chrono::minutes(5))));
-        QCOMPARE(headline.text(), QStringLiteral("One member is gone"));
+        QCOMPARE(headline.text(), QStringLiteral("One node is down"));
         QCOMPARE(headline.timeText(), QStringLiteral("since 12:05"));
         QVERIFY(headline.level() == Level::Warning);
     }
@@ -54,7 +54,7 @@ private Q_SLOTS:
             StatusBuilder().healthy().connectionLost(base::Instant(-std::chrono::minutes(78))));
         QVERIFY(headline.level() != Level::Healthy);
         QCOMPARE(headline.timeText(), QStringLiteral("as of 10:42"));
-        QCOMPARE(headline.shortText(), QStringLiteral("no answer"));
+        QCOMPARE(headline.shortText(), QStringLiteral("connection lost"));
     }
 
     void providesShortTextForTitle() {
@@ -65,7 +65,7 @@ private Q_SLOTS:
                  QStringLiteral("3 suspect"));
         QCOMPARE(makeHeadline(criticalStatus().dead("a").partitionGroups({{"a", "b"}, {"c"}}))
                      .shortText(),
-                 QStringLiteral("split in 2"));
+                 QStringLiteral("2 partition(s)"));
     }
 };
 

@@ -33,7 +33,7 @@ private Q_SLOTS:
         model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("g", since)}).take());
         QCOMPARE(updated.count(), 1);
         const QModelIndex text = model.index(0, FindingsModel::Text);
-        QCOMPARE(text.data().toString(), QStringLiteral("The member g is gone"));
+        QCOMPARE(text.data().toString(), QStringLiteral("Node g is down"));
         QCOMPARE(model.index(0, FindingsModel::Severity).data().toString(),
                  QStringLiteral("Warning"));
         QCOMPARE(text.data(FindingsModel::SinceRole).toLongLong(), kStart);
@@ -89,7 +89,7 @@ private Q_SLOTS:
         EventBuilder events;
         model.apply(
             events.add(events::StatusUpdated{StatusBuilder().dead("g", events.instant())}).take());
-        QVERIFY(model.toPlainText(0).contains("- nobody holds g alive"));
+        QVERIFY(model.toPlainText(0).contains("- no node reports g as alive"));
         const QJsonObject json = exported(model, 0);
         QCOMPARE(json["cause"].toString(), QStringLiteral("dead"));
         QCOMPARE(json["severity"].toString(), QStringLiteral("warning"));

@@ -65,7 +65,7 @@ private Q_SLOTS:
         QCOMPARE(status.phase(), Phase::Starting);
         const auto reason = swimscope::test::makeEndpointDiagnosis(
             "10.0.0.1:7946", swimscope::diagnosis::CauseCode::NothingListens,
-            "Nothing listens there.");
+            "Connection refused.");
         events.add(swimscope::events::EndpointDiagnosed{1, reason});
         status.apply(events.take());
         QVERIFY(status.failure() != nullptr);
@@ -73,7 +73,8 @@ private Q_SLOTS:
         events::ConnectionState joined;
         joined.kind = events::ConnectionState::Kind::Joined;
         status.apply(events.add(joined).take());
-        QVERIFY2(status.failure() == nullptr, "whom others list needs no seed any more");
+        QVERIFY2(status.failure() == nullptr,
+                 "a seed failure must be cleared once peers list the local node");
         status.apply(events.add(events::ConnectionState()).take());
         QVERIFY(status.failure() != nullptr);
         addPollRound(events.after(500), {MemberViewBuilder("a").add("a")});
@@ -122,12 +123,12 @@ private Q_SLOTS:
         SessionStatus status;
         status.setStarting({}, /*demo=*/false, AccessMode::Join);
         EventBuilder events;
-        const auto reason = swimscope::base::verbatim("the name a is taken");
+        const auto reason = swimscope::base::verbatim("the name a is already in use");
         events.add(events::SessionNotice{Severity::Error, reason}).add(events::ConnectionState());
         swimscope::gui::test::addPollRound(events,
                                            {swimscope::gui::test::MemberViewBuilder("a").add("a")});
         status.apply(events.take());
-        QCOMPARE(status.notice(), QStringLiteral("the name a is taken"));
+        QCOMPARE(status.notice(), QStringLiteral("the name a is already in use"));
         events::ConnectionState joined;
         joined.mode = AccessMode::Join;
         joined.kind = events::ConnectionState::Kind::Joined;
@@ -154,7 +155,7 @@ private Q_SLOTS:
             return status.app();
         };
         QCOMPARE(detectApp("", /*partial=*/true), QStringLiteral("auto"));
-        QCOMPARE(detectApp("words of somebody", /*partial=*/false), QStringLiteral("plain"));
+        QCOMPARE(detectApp("custom application state", /*partial=*/false), QStringLiteral("plain"));
     }
 
     void followsSessionLifecycle() {
@@ -219,13 +220,13 @@ private Q_SLOTS:
     void showsLatestWarningUntilResolved() {
         SessionStatus status;
         EventBuilder events;
-        status.apply(events.notice(Severity::Warning, "seed is silent").take());
-        QCOMPARE(status.notice(), QStringLiteral("seed is silent"));
+        status.apply(events.notice(Severity::Warning, "seed is not responding").take());
+        QCOMPARE(status.notice(), QStringLiteral("seed is not responding"));
         QVERIFY(!status.noticeIsError());
         status.apply(events.notice(Severity::Info, "joined").take());
         QVERIFY(status.notice().isEmpty());
 
-        status.apply(events.notice(Severity::Warning, "seed is silent").take());
+        status.apply(events.notice(Severity::Warning, "seed is not responding").take());
         status.apply(events.addSwimEvent(swim::PushPullDone{{}, true, true, 5, 0}).take());
         QVERIFY(status.notice().isEmpty());
     }

@@ -69,7 +69,7 @@ private Q_SLOTS:
     void persistsProfileAndKeys() {
         saveNamed("prod-eu", "10.0.0.5:7946", key());
         find<QCheckBox>("productionBox").setChecked(true);
-        find<QComboBox>("colourChoice").setCurrentIndex(3);
+        find<QComboBox>("colorChoice").setCurrentIndex(3);
         press("saveButton");
         QTRY_COMPARE(m_keyring.entries.size(), 1);
         open();
@@ -172,7 +172,7 @@ private Q_SLOTS:
     void warnsWhenKeysCannotBeStored() {
         m_keyring.forcedResult = SecretService::Status::NoService;
         selectRow(0);
-        auto& notice = find<QLabel>("vaultNotice");
+        auto& notice = find<QLabel>("keyringNotice");
         QVERIFY(!notice.isVisible());
         saveNamed("a", "10.0.0.1:1", key());
         QTRY_VERIFY(notice.isVisible());
@@ -218,12 +218,12 @@ private Q_SLOTS:
         QVERIFY(!find<DiagnosisPanel>("verdictPanel").isVisible());
         using swimscope::test::makeEndpointDiagnosis;
         m_dialog->showFindings(
-            {makeEndpointDiagnosis("10.0.0.1:7946", std::nullopt, "It answers."),
+            {makeEndpointDiagnosis("10.0.0.1:7946", std::nullopt, "The seed responded."),
              makeEndpointDiagnosis("10.0.0.1:7946", swimscope::diagnosis::CauseCode::NoKey,
-                                   "It is encrypted.")});
-        QCOMPARE(find<QLabel>("verdictSentence").text(), QStringLiteral("It answers."));
+                                   "The cluster is encrypted.")});
+        QCOMPARE(find<QLabel>("verdictMessage").text(), QStringLiteral("The seed responded."));
         QCOMPARE(find<QLabel>("testNote").text(),
-                 QStringLiteral("1 of 2 seeds answer\nIt is encrypted."));
+                 QStringLiteral("1 of 2 seeds responded\nThe cluster is encrypted."));
         QVERIFY(find<QPushButton>("fixButton").isVisible());
         m_dialog->activateWindow();
         press("fixButton");
@@ -231,7 +231,7 @@ private Q_SLOTS:
         QCOMPARE(findUnnamedWidgets(*m_dialog).join('\n'), QString());
         edit("labelEdit").setText("eu");
         QVERIFY(!find<DiagnosisPanel>("verdictPanel").isVisible());
-        m_dialog->showTestError("That is no key.");
+        m_dialog->showTestError("Invalid key.");
         QVERIFY(!find<QPushButton>("fixButton").isVisible());
     }
 

@@ -98,7 +98,7 @@ private Q_SLOTS:
         edit("labelEdit").setText("blue");
         edit("bindEdit").setText("10.0.0.7:0");
         edit("tagsEdit").setText("role=scope");
-        auto& app = *m_dialog->findChild<QComboBox*>("dialectChoice");
+        auto& app = *m_dialog->findChild<QComboBox*>("appChoice");
         app.setCurrentIndex(app.findData("serf"));
         m_dialog->findChild<QComboBox*>("timingChoice")->setCurrentIndex(2);
         QVERIFY(connectButton().isEnabled());
@@ -148,7 +148,7 @@ private Q_SLOTS:
         settings.keys = {QByteArray(16, 'x')};
         settings.timing = "wan";
         ConnectionDialog dialog(m_store, m_vault);
-        QCOMPARE(dialog.settings().mode, AccessMode::ObserveTcp);
+        QCOMPARE(dialog.settings().mode, AccessMode::Observe);
         dialog.editProfile(profile);
         QCOMPARE(dialog.settings().seeds, settings.seeds);
         QCOMPARE(dialog.settings().keys, settings.keys);
@@ -162,24 +162,24 @@ private Q_SLOTS:
     }
 
     void labelsConnectButtonWithAction() {
-        QCOMPARE(connectButton().text(), QStringLiteral("Start alone"));
+        QCOMPARE(connectButton().text(), QStringLiteral("Start new cluster"));
         edit("seedsEdit").setText("a:1");
-        QCOMPARE(connectButton().text(), QStringLiteral("Join the cluster"));
+        QCOMPARE(connectButton().text(), QStringLiteral("Join cluster"));
     }
 
     void showsFailureUntilEdited() {
         auto* failure = m_dialog->findChild<QLabel*>("connectionFailure");
         QVERIFY(failure->isHidden());
-        m_dialog->setFailure("Nobody answers.");
+        m_dialog->setFailure("No seed responded.");
         QVERIFY(!failure->isHidden());
-        QCOMPARE(failure->text(), QStringLiteral("Nobody answers."));
+        QCOMPARE(failure->text(), QStringLiteral("No seed responded."));
         edit("nameEdit").setText("x");
         QVERIFY(failure->isHidden());
     }
 
     void remembersAppChoiceAcrossModes() {
         auto& selector = *m_dialog->findChild<ModeSelector*>();
-        auto& app = *m_dialog->findChild<QComboBox*>("dialectChoice");
+        auto& app = *m_dialog->findChild<QComboBox*>("appChoice");
         QCOMPARE(app.count(), 3);
         selector.setMode(AccessMode::ObserveTcp);
         QCOMPARE(m_dialog->settings().app, QStringLiteral("auto"));

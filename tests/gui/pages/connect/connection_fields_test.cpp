@@ -19,11 +19,11 @@ private Q_SLOTS:
     void rejectsSeedWithInvalidPort_data() {
         QTest::addColumn<QString>("text");
         QTest::newRow("word") << "host:port";
-        QTest::newRow("open end") << "host:";
+        QTest::newRow("empty port") << "host:";
         QTest::newRow("too large") << "host:65536";
         QTest::newRow("negative") << "host:-1";
         QTest::newRow("second of two") << "a:1, b:x";
-        QTest::newRow("behind a name") << "web/b:x";
+        QTest::newRow("with a node name") << "web/b:x";
     }
     void rejectsSeedWithInvalidPort() {
         QFETCH(QString, text);

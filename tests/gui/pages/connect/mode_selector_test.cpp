@@ -1,5 +1,6 @@
 #include "gui/pages/connect/mode_selector.h"
 
+#include <QCheckBox>
 #include <QFrame>
 #include <QLabel>
 #include <QRadioButton>
@@ -20,17 +21,32 @@ private Q_SLOTS:
         ModeSelector cards;
         cards.resize(600, 120);
         cards.show();
-        QCOMPARE(cards.mode(), AccessMode::ObserveTcp);
-        QSignalSpy changed(&cards, &ModeSelector::modeChanged);
-        QTest::mouseClick(cards.findChild<QFrame*>("contactCardTap"), Qt::LeftButton, {},
-                          QPoint(20, 60));
         QCOMPARE(cards.mode(), AccessMode::Observe);
-        cards.findChild<QRadioButton*>("contactJoin")->click();
+        QSignalSpy changed(&cards, &ModeSelector::modeChanged);
+        QTest::mouseClick(cards.findChild<QFrame*>("modeCardJoin"), Qt::LeftButton, {},
+                          QPoint(20, 60));
         QCOMPARE(cards.mode(), AccessMode::Join);
+        QVERIFY(cards.findChild<QFrame*>("modeCardJoin")->property("chosen").toBool());
+        cards.findChild<QRadioButton*>("modeObserve")->click();
+        QCOMPARE(cards.mode(), AccessMode::Observe);
         QCOMPARE(changed.count(), 2);
-        QVERIFY(cards.findChild<QFrame*>("contactCardJoin")->property("chosen").toBool());
-        cards.setMode(AccessMode::ObserveTcp);
-        QVERIFY(!cards.findChild<QFrame*>("contactCardJoin")->property("chosen").toBool());
+        QVERIFY(!cards.findChild<QFrame*>("modeCardJoin")->property("chosen").toBool());
+    }
+
+    void tcpOnlyAppliesOnlyToObserve() {
+        ModeSelector cards;
+        auto* tcpOnly = cards.findChild<QCheckBox*>("tcpOnly");
+        QSignalSpy changed(&cards, &ModeSelector::modeChanged);
+        tcpOnly->click();
+        QCOMPARE(cards.mode(), AccessMode::ObserveTcp);
+        QCOMPARE(changed.count(), 1);
+        cards.findChild<QRadioButton*>("modeJoin")->click();
+        QCOMPARE(cards.mode(), AccessMode::Join);
+        QVERIFY(!tcpOnly->isEnabled());
+        for (const auto mode : {AccessMode::ObserveTcp, AccessMode::Observe, AccessMode::Join}) {
+            cards.setMode(mode);
+            QCOMPARE(cards.mode(), mode);
+        }
     }
 
     void showsFullTextInCrampedForm() {
@@ -40,7 +56,7 @@ private Q_SLOTS:
         column->addWidget(cards);
         form.resize(560, 60);
         form.show();
-        for (const char* name : {"contactTextPeek", "contactTextTap", "contactTextJoin"}) {
+        for (const char* name : {"modeTextObserve", "modeTextJoin"}) {
             const auto* text = cards->findChild<QLabel*>(name);
             QTRY_VERIFY2(text->height() >= text->heightForWidth(text->width()), name);
         }
@@ -48,9 +64,9 @@ private Q_SLOTS:
 
     void describesVisibilityToCluster() {
         ModeSelector cards;
-        for (const char* name : {"contactPeek", "contactTap", "contactJoin"}) {
+        for (const char* name : {"modeObserve", "modeJoin"}) {
             const auto* button = cards.findChild<QRadioButton*>(name);
-            QVERIFY2(button->accessibleDescription().contains("They see:"), name);
+            QVERIFY2(button->accessibleDescription().contains("member list"), name);
         }
         QCOMPARE(findUnnamedWidgets(cards).join('\n'), QString());
     }

@@ -57,7 +57,7 @@ private Q_SLOTS:
         QVERIFY(list->isVisible());
         QCOMPARE(list->count(), 2);
         QCOMPARE(list->item(0)->data(Qt::AccessibleTextRole).toString(),
-                 QStringLiteral("prod-eu, Tap, 2 min ago"));
+                 QStringLiteral("prod-eu, Observe, 2 min ago"));
         QSignalSpy requested(m_view.get(), &WelcomePage::recentRequested);
         QTest::mouseClick(list->viewport(), Qt::LeftButton, {},
                           list->visualItemRect(list->item(1)).center());

@@ -30,9 +30,9 @@ private Q_SLOTS:
         matrix.resize(500, 300);
         matrix.syncWithModel();
         QVERIFY(countPixels(grabImage(matrix), theme().errorB) > 50);
-        QCOMPARE(matrix.cellText(0, 1), QStringLiteral("a to b: reaches it in 3.0 ms"));
-        QCOMPARE(matrix.cellText(1, 0), QStringLiteral("b to a: does not reach it"));
-        QCOMPARE(matrix.describeLink(1, 0), QStringLiteral("does not reach it"));
+        QCOMPARE(matrix.cellText(0, 1), QStringLiteral("a to b: reachable (RTT 3.0 ms)"));
+        QCOMPARE(matrix.cellText(1, 0), QStringLiteral("b to a: unreachable"));
+        QCOMPARE(matrix.describeLink(1, 0), QStringLiteral("unreachable"));
     }
 };
 

@@ -34,12 +34,13 @@ private Q_SLOTS:
         ConnectivityModel model;
         ConnectivityPage view(model);
         view.show();
-        QVERIFY(view.findChild<QLabel*>("linksEmpty")->isVisible());
+        QVERIFY(view.findChild<QLabel*>("connectivityEmpty")->isVisible());
         QSignalSpy requested(&view, &ConnectivityPage::measureRequested);
         view.findChild<QPushButton*>("emptyMeasure")->click();
         QCOMPARE(requested.count(), 1);
-        view.setUnavailableReason("it takes no datagrams");
-        QCOMPARE(view.findChild<QLabel*>("linksEmpty")->text(), QString("it takes no datagrams"));
+        view.setUnavailableReason("the cluster does not use UDP");
+        QCOMPARE(view.findChild<QLabel*>("connectivityEmpty")->text(),
+                 QString("the cluster does not use UDP"));
         QVERIFY(!view.findChild<QPushButton*>("emptyMeasure")->isVisible());
         QVERIFY(!view.findChild<QPushButton*>("measureLinks")->isEnabled());
     }
@@ -48,16 +49,15 @@ private Q_SLOTS:
         ConnectivityModel model;
         ConnectivityPage view(model);
         view.show();
-        const auto& note = *view.findChild<QLabel*>("linksEmpty");
+        const auto& note = *view.findChild<QLabel*>("connectivityEmpty");
         const auto& again = *view.findChild<QPushButton*>("measureLinks");
         model.beginMeasurement(3);
         QVERIFY2(note.text().startsWith("Measuring"), qPrintable(note.text()));
         QVERIFY(!again.isEnabled());
         QVERIFY(!again.toolTip().isEmpty());
         EventBuilder builder;
-        model.apply(
-            builder.commandResult(3, /*ok=*/false, "no member answers a ping of ours").take());
-        QVERIFY2(note.text().contains("no member answers a ping of ours"), qPrintable(note.text()));
+        model.apply(builder.commandResult(3, /*ok=*/false, "no node responds to pings").take());
+        QVERIFY2(note.text().contains("no node responds to pings"), qPrintable(note.text()));
         QVERIFY(note.isVisible());
         QVERIFY(again.isEnabled());
     }
@@ -87,9 +87,9 @@ private Q_SLOTS:
         addProbeResult(builder, "b", "a", Verdict::Unreachable);
         addProbeResult(builder, "a", "c", Verdict::Reachable);
         model.apply(builder.take());
-        QCOMPARE(view.findChild<QListWidget*>("oddLinks")->count(), 1);
+        QCOMPARE(view.findChild<QListWidget*>("linkProblems")->count(), 1);
         QCOMPARE(view.findChild<QLabel*>("linkPair")->text(), QStringLiteral("b to a"));
-        QCOMPARE(view.findChild<QLabel*>("linkBack")->text(), QStringLiteral("reaches it"));
+        QCOMPARE(view.findChild<QLabel*>("linkReverse")->text(), QStringLiteral("reachable"));
         QCOMPARE(view.findChild<QLabel*>("linksProgress")->text(), QStringLiteral("3 of 6 pairs"));
         QCOMPARE(view.rowContext().members, (QStringList{"b", "a"}));
         QCOMPARE(view.plainRows(TablePage::Rows::Selected).count, 1);

@@ -70,9 +70,9 @@ private Q_SLOTS:
     void indicatesTruncatedLog() {
         const auto& count = *m_view->findChild<QLabel*>("filterCount");
         addEvents(EventLogModel::kMaxRows);
-        QVERIFY2(!count.text().contains("last"), qPrintable(count.text()));
+        QVERIFY2(!count.text().contains("last", Qt::CaseInsensitive), qPrintable(count.text()));
         addEvents(1);
-        QVERIFY2(count.text().contains("last"), qPrintable(count.text()));
+        QVERIFY2(count.text().startsWith("Last "), qPrintable(count.text()));
         m_view->filterBy("node-1");
         QVERIFY2(count.text().contains("last"), qPrintable(count.text()));
     }
@@ -130,7 +130,7 @@ private Q_SLOTS:
                            builder.instant(),
                            {},
                            swimscope::diagnosis::Severity::Critical,
-                           swimscope::base::phrase("split in two")});
+                           swimscope::base::phrase("network partition")});
         m_model->apply(builder.take());
         QSignalSpy findings(m_view.get(), &EventsPage::findingsRequested);
         Q_EMIT table().doubleClicked(m_model->index(0, 0));

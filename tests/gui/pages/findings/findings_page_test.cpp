@@ -52,9 +52,9 @@ private Q_SLOTS:
         view.show();
         EventBuilder builder;
         model.apply(builder.add(events::StatusUpdated{StatusBuilder().dead("g").dead("h")}).take());
-        QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("The member g is gone"));
-        QVERIFY(find<QLabel>(view, "findingEvidence").text().contains("its port refuses"));
-        QCOMPARE(find<QLabel>(view, "findingAdvice").text(), QStringLiteral("Start g again."));
+        QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("Node g is down"));
+        QVERIFY(find<QLabel>(view, "findingEvidence").text().contains("port is closed"));
+        QCOMPARE(find<QLabel>(view, "findingAdvice").text(), QStringLiteral("Restart g."));
         QCOMPARE(find<QLabel>(view, "findingCount1").text(), QStringLiteral("2"));
         view.select(1);
         QSignalSpy requested(&view, &FindingsPage::nodeRequested);
@@ -67,7 +67,7 @@ private Q_SLOTS:
         model.apply(
             builder.add(events::StatusUpdated{StatusBuilder().dead("f").dead("g").dead("h")})
                 .take());
-        QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("The member h is gone"));
+        QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("Node h is down"));
         QCOMPARE(findUnnamedWidgets(view).join('\n'), QString());
     }
 
@@ -146,14 +146,14 @@ private Q_SLOTS:
         QVERIFY(!list.isRowHidden(0) && !list.isRowHidden(1));
         find<QToolButton>(view, "findingsShown2").click();
         QVERIFY(list.isRowHidden(0) && !list.isRowHidden(1));
-        QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("The member h is gone"));
+        QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("Node h is down"));
         QVERIFY(!find<QLabel>(view, "findingAdvice").isVisible());
         find<QToolButton>(view, "findingsShown1").click();
         QVERIFY(!list.isRowHidden(0) && list.isRowHidden(1));
         QVERIFY(find<QLabel>(view, "findingAdvice").isVisible());
         view.select(1);
         QVERIFY(!list.isRowHidden(1));
-        QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("The member h is gone"));
+        QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("Node h is down"));
     }
 
     void mutesSelectedFinding() {

@@ -25,8 +25,8 @@ class ConnectionBannerTest : public QObject {
     std::unique_ptr<SessionStatus> m_status;
     std::unique_ptr<ConnectionBanner> m_banner;
 
-    QString modeLabel() { return m_banner->findChild<QLabel*>("stripWord")->text(); }
-    QString description() { return m_banner->findChild<QLabel*>("stripClause")->text(); }
+    QString modeLabel() { return m_banner->findChild<QLabel*>("stripMode")->text(); }
+    QString description() { return m_banner->findChild<QLabel*>("stripDescription")->text(); }
     QToolButton& sendToggle() { return *m_banner->findChild<QToolButton*>("sendingPill"); }
     void join() {
         EventBuilder builder;
@@ -67,28 +67,28 @@ private Q_SLOTS:
         m_status->setLeaving();
         QCOMPARE(modeLabel(), QStringLiteral("LEAVING"));
         m_status->setEnded({});
-        QCOMPARE(modeLabel(), QStringLiteral("ENDED"));
+        QCOMPARE(modeLabel(), QStringLiteral("DISCONNECTED"));
         QVERIFY(sendToggle().isHidden());
-        QVERIFY(m_banner->accessibleName().contains("ENDED"));
+        QVERIFY(m_banner->accessibleName().contains("DISCONNECTED"));
     }
 
     void showsObserveModeAndResponses() {
         m_status->setStarting({}, false, AccessMode::ObserveTcp);
-        QCOMPARE(modeLabel(), QStringLiteral("PEEK"));
-        QVERIFY(description().contains("announces nothing"));
+        QCOMPARE(modeLabel(), QStringLiteral("OBSERVE (TCP ONLY)"));
+        QVERIFY(description().contains("Not a cluster member"));
         QVERIFY(sendToggle().isHidden());
         auto* answers = m_banner->findChild<QLabel*>("stripHealth");
-        QCOMPARE(answers->text(), QStringLiteral("no answer yet"));
+        QCOMPARE(answers->text(), QStringLiteral("No response yet"));
         EventBuilder builder;
         m_status->apply(addPollRound(builder, {MemberViewBuilder("a").add("a")}).take());
-        QVERIFY2(answers->text().contains("answered"), qPrintable(answers->text()));
+        QVERIFY2(answers->text().contains("1 node(s) responding"), qPrintable(answers->text()));
         QVERIFY(sendToggle().isHidden());
         StatusBuilder lost;
         lost.connectionLost(builder.instant());
         m_status->apply(builder.after(1000).add(events::StatusUpdated{lost}).take());
-        QVERIFY2(answers->text().startsWith("nobody answers since"), qPrintable(answers->text()));
+        QVERIFY2(answers->text().startsWith("No response since"), qPrintable(answers->text()));
         m_status->setStarting({}, false, AccessMode::Observe);
-        QCOMPARE(modeLabel(), QStringLiteral("TAP"));
+        QCOMPARE(modeLabel(), QStringLiteral("OBSERVE"));
     }
 
     void describesTrafficWhileMeasuringLinks() {
@@ -98,7 +98,7 @@ private Q_SLOTS:
         events::ConnectionState state;
         state.measuredNodes = 6;
         m_status->apply(builder.add(state).take());
-        QVERIFY2(description().contains("pings 6 member"), qPrintable(description()));
+        QVERIFY2(description().contains("pinging 6 node"), qPrintable(description()));
         state.measuredNodes = 0;
         m_status->apply(builder.add(state).take());
         QCOMPARE(description(), reads);
@@ -145,7 +145,8 @@ private Q_SLOTS:
             }
         }
         QVERIFY(best > 3.5);
-        QVERIFY2(!sendToggle().isVisible(), "nobody would hear it");
+        QVERIFY2(!sendToggle().isVisible(),
+                 "sending must be unavailable until the node has joined");
     }
 
     void growsToShowRefusalReason() {
@@ -156,12 +157,13 @@ private Q_SLOTS:
         state.mode = AccessMode::Join;
         state.kind = events::ConnectionState::Kind::Refused;
         state.text = swimscope::base::phrase(
-            "Members cannot ping this computer by UDP and would accuse us all the time, so we only "
-            "read. We join by ourselves once they can; joining once more joins all the same.");
+            "Nodes cannot ping this host over UDP and would repeatedly suspect the local node. "
+            "Swimscope is observing and will join when inbound UDP works. Select Join again to "
+            "join anyway.");
         EventBuilder builder;
         m_status->apply(builder.add(state).take());
         QTRY_VERIFY(m_banner->height() > row);
-        QVERIFY2(description().contains("all the same"), qPrintable(description()));
+        QVERIFY2(description().contains("join anyway"), qPrintable(description()));
         becomeMember(4, 4);
         QTRY_COMPARE(m_banner->height(), row);
     }
@@ -184,9 +186,8 @@ private Q_SLOTS:
         m_status->apply(builder.started("laptop-7f3a").take());
         becomeMember(3, 4);
         const QString text = description().remove("<b>").remove("</b>");
-        QVERIFY2(text.startsWith("as laptop-7f3a since "), qPrintable(text));
-        QVERIFY2(text.endsWith("listed by 3 of 4: they probe you and see you go"),
-                 qPrintable(text));
+        QVERIFY2(text.startsWith("Cluster member laptop-7f3a since "), qPrintable(text));
+        QVERIFY2(text.endsWith("listed by 3 of 4 nodes"), qPrintable(text));
         // The count is omitted if no member list could be fetched.
         becomeMember(0, 0);
         QVERIFY2(!description().contains("listed"), qPrintable(description()));
@@ -194,20 +195,21 @@ private Q_SLOTS:
 
     void elidesLongNameBeforeText() {
         const QString name =
-            "operator-laptop-of-the-night-shift-in-the-data-center-at-frankfurt-04";
+            "operator-laptop-of-the-night-shift-in-the-primary-data-center-at-frankfurt-main-04";
         m_banner->resize(1024, m_banner->height());
         EventBuilder builder;
         m_status->apply(builder.started(name.toStdString()).take());
         becomeMember(4, 4);
-        QVERIFY2(description().endsWith("see you go"), qPrintable(description()));
+        QVERIFY2(description().endsWith("listed by <b>4</b> of <b>4</b> nodes"),
+                 qPrintable(description()));
         QVERIFY2(description().contains("04</b>") && !description().contains(name),
                  qPrintable(description()));
-        QVERIFY(m_banner->findChild<QLabel*>("stripClause")->toolTip().contains(name));
+        QVERIFY(m_banner->findChild<QLabel*>("stripDescription")->toolTip().contains(name));
         // If eliding the name is not enough, the text is cut at a word boundary.
         m_banner->resize(520, m_banner->height());
         const QString last = description().chopped(1).section(' ', -1);
         QVERIFY2(description().endsWith(QChar(0x2026)), qPrintable(description()));
-        const QString full = m_banner->findChild<QLabel*>("stripClause")->toolTip();
+        const QString full = m_banner->findChild<QLabel*>("stripDescription")->toolTip();
         QVERIFY2(full.contains(last + ' ') || full.contains(last + '<'), qPrintable(last));
     }
 

@@ -31,18 +31,18 @@ private Q_SLOTS:
         FailureBanner strip(status);
         strip.resize(900, 900);
         QVERIFY(strip.isHidden());
-        status.setFailure(makeFailure("Nothing listens."));
+        status.setFailure(makeFailure("Connection refused."));
         QVERIFY(!strip.isHidden());
         QCOMPARE(findUnnamedWidgets(strip).join('\n'), QString());
         strip.findChild<QToolButton*>("failureDismiss")->click();
         QVERIFY(strip.isHidden());
         Q_EMIT status.changed();
         QVERIFY(strip.isHidden());
-        status.setFailure(makeFailure("It is mute."));
+        status.setFailure(makeFailure("No response."));
         QVERIFY(!strip.isHidden());
         status.clearFailures();
         QVERIFY(strip.isHidden());
-        status.setFailure(makeFailure("It is mute."));
+        status.setFailure(makeFailure("No response."));
         QVERIFY(!strip.isHidden());
     }
 
@@ -52,7 +52,7 @@ private Q_SLOTS:
             QWidget window;
             window.resize(1024, height);
             FailureBanner strip(status, &window);
-            status.setFailure(makeFailure("Nothing listens."));
+            status.setFailure(makeFailure("Connection refused."));
             QCOMPARE(strip.findChild<QLabel*>("verdictEvidence")->isVisibleTo(&strip),
                      height == 900);
         }
@@ -60,15 +60,15 @@ private Q_SLOTS:
 
     void showsFullTextWithEvidenceExpanded() {
         auto finding = makeFailure(
-            "10.0.0.1:7946 answers, but its packets are encrypted with a key that is not ours.");
+            "10.0.0.1:7946 responds, but its packets are encrypted with a key that is not "
+            "installed.");
         finding.advice = swimscope::base::verbatim(
-            "Give one of the keys of the cluster. Its agents print them with the command that "
-            "lists "
-            "the keys, and they are in the configuration file too.");
+            "Set one of the gossip keys of the cluster. Run the command that lists the keys on any "
+            "agent, or copy a key from the agent's configuration file.");
         for (int line = 0; line < 4; ++line) {
             finding.evidence.push_back(swimscope::base::verbatim(
-                "A connection was made, a state was sent with the first of our keys, and what came "
-                "back could not be opened with any of the keys that were given."));
+                "Swimscope connected and sent a push/pull request encrypted with the primary key. "
+                "The response could not be decrypted with any of the configured keys."));
         }
         finding.bytes.assign(128, 0xA5);
         for (const QSize size : {QSize(1024, 600), QSize(1280, 800), QSize(900, 700)}) {
@@ -98,7 +98,7 @@ private Q_SLOTS:
 
     void emitsActionRequests() {
         SessionStatus status;
-        status.setFailure(makeFailure("Nothing listens."));
+        status.setFailure(makeFailure("Connection refused."));
         FailureBanner strip(status);
         QSignalSpy retry(&strip, &FailureBanner::retryRequested);
         QSignalSpy diagnose(&strip, &FailureBanner::diagnoseRequested);

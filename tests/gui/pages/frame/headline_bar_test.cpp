@@ -41,18 +41,18 @@ private Q_SLOTS:
         applyStatus(StatusBuilder().healthy());
         QVERIFY(!m_bar->isHidden());
         QCOMPARE(m_bar->accessibleName(),
-                 QStringLiteral("All is well: All members answer and agree"));
+                 QStringLiteral("Healthy: All nodes alive, views consistent"));
     }
 
     void severitiesDifferInGrayscale() {
         const auto gray = [this] {
             return grabImage(*m_bar).convertToFormat(QImage::Format_Grayscale8);
         };
-        applyStatus(StatusBuilder().headline(Severity::Critical, base::phrase("it is so")));
+        applyStatus(StatusBuilder().headline(Severity::Critical, base::phrase("sample headline")));
         const QImage critical = gray();
-        applyStatus(StatusBuilder().headline(Severity::Warning, base::phrase("it is so")));
+        applyStatus(StatusBuilder().headline(Severity::Warning, base::phrase("sample headline")));
         const QImage warning = gray();
-        applyStatus(StatusBuilder().headline(Severity::Info, base::phrase("it is so")));
+        applyStatus(StatusBuilder().headline(Severity::Info, base::phrase("sample headline")));
         QVERIFY(critical != warning);
         QVERIFY(warning != gray());
     }
@@ -60,7 +60,7 @@ private Q_SLOTS:
     void offersToAcknowledgeTheDeadNodes() {
         using Place = diagnosis::Headline::Page;
         const auto& button = *m_bar->findChild<QPushButton*>("headlineAcknowledge");
-        const auto message = base::phrase("2 members are dead");
+        const auto message = base::phrase("2 nodes down");
         applyStatus(StatusBuilder()
                         .recovered("g", {})
                         .headline(Severity::Critical, message)
@@ -80,14 +80,15 @@ private Q_SLOTS:
     }
 
     void wrapsLongHeadline() {
-        applyStatus(StatusBuilder().headline(Severity::Critical, base::phrase("split in two")));
+        applyStatus(
+            StatusBuilder().headline(Severity::Critical, base::phrase("network partition")));
         const int singleLine = m_bar->height();
         std::string names = "db-1";
         for (int i = 2; i < 60; ++i) {
             names += ", db-" + std::to_string(i);
         }
-        applyStatus(
-            StatusBuilder().headline(Severity::Critical, base::phrase("split in two: {0}", names)));
+        applyStatus(StatusBuilder().headline(Severity::Critical,
+                                             base::phrase("network partition: {0}", names)));
         QVERIFY(m_bar->height() > singleLine);
         QCOMPARE(m_bar->lines().size(), 2);
         QVERIFY(m_bar->lines().last().endsWith(QStringLiteral("…")));

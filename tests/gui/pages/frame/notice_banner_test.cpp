@@ -27,16 +27,16 @@ private Q_SLOTS:
     void showsNoticeUntilDismissed() {
         NoticeBanner banner(m_status);
         QVERIFY(banner.isHidden());
-        notice(Notice::Severity::Warning, "Nobody answers.");
+        notice(Notice::Severity::Warning, "No node is responding.");
         QVERIFY(!banner.isHidden());
         QCOMPARE(banner.findChild<QLabel*>("noticeText")->text(),
-                 QStringLiteral("Nobody answers."));
+                 QStringLiteral("No node is responding."));
         QCOMPARE(banner.property("banner").toString(), QStringLiteral("warning"));
         banner.findChild<QToolButton*>("noticeDismiss")->click();
         QVERIFY(banner.isHidden());
         Q_EMIT m_status.changed();
         QVERIFY(banner.isHidden());
-        notice(Notice::Severity::Error, "The port is taken.");
+        notice(Notice::Severity::Error, "The port is already in use.");
         QVERIFY(!banner.isHidden());
         QCOMPARE(banner.property("banner").toString(), QStringLiteral("error"));
         QCOMPARE(findUnnamedWidgets(banner).join('\n'), QString());
@@ -46,10 +46,11 @@ private Q_SLOTS:
         SessionStatus status;
         NoticeBanner banner(status);
         EventBuilder builder;
-        status.apply(builder.notice(Notice::Severity::Warning, "No seed could be joined.").take());
+        status.apply(builder.notice(Notice::Severity::Warning, "Cannot join any seed.").take());
         QVERIFY(!banner.isHidden());
         status.setFailure(swimscope::test::makeEndpointDiagnosis(
-            "10.0.0.1:7946", swimscope::diagnosis::CauseCode::NothingListens, "Nothing."));
+            "10.0.0.1:7946", swimscope::diagnosis::CauseCode::NothingListens,
+            "Connection refused."));
         QVERIFY(banner.isHidden());
         status.clearFailures();
         QVERIFY(!banner.isHidden());

@@ -24,33 +24,33 @@ private Q_SLOTS:
 
     void selectsPageByMouse() {
         QSignalSpy selected(m_sideBar.get(), &SideBar::viewSelected);
-        QTest::mouseClick(&item("railEvents"), Qt::LeftButton);
+        QTest::mouseClick(&item("sideBarEvents"), Qt::LeftButton);
         QCOMPARE(selected.at(0).at(0).toInt(), int(SideBar::Events));
         QCOMPARE(m_sideBar->view(), int(SideBar::Events));
     }
 
     void selectsPageByKeyboard() {
         QSignalSpy selected(m_sideBar.get(), &SideBar::viewSelected);
-        for (const char* name : {"railNodes", "railBeliefs", "railLinks", "railFindings",
-                                 "railEvents", "railMessages"}) {
+        for (const char* name : {"sideBarNodes", "sideBarMemberViews", "sideBarConnectivity",
+                                 "sideBarFindings", "sideBarEvents", "sideBarMessages"}) {
             QVERIFY(item(name).focusPolicy() & Qt::TabFocus);
         }
-        QTest::keyClick(&item("railMessages"), Qt::Key_Space);
+        QTest::keyClick(&item("sideBarMessages"), Qt::Key_Space);
         QCOMPARE(selected.at(0).at(0).toInt(), int(SideBar::Messages));
         QCOMPARE(m_sideBar->view(), int(SideBar::Messages));
     }
 
     void selectionIsExclusive() {
         m_sideBar->setView(SideBar::Messages);
-        QVERIFY(!item("railNodes").isChecked());
-        QVERIFY(item("railMessages").isChecked());
-        QVERIFY(item("railMessages").toolTip().contains("Ctrl+6"));
+        QVERIFY(!item("sideBarNodes").isChecked());
+        QVERIFY(item("sideBarMessages").isChecked());
+        QVERIFY(item("sideBarMessages").toolTip().contains("Ctrl+6"));
     }
 
     void showsBadges() {
         const QImage without = grabImage(*m_sideBar);
         m_sideBar->setBadge(SideBar::Messages, 12);
-        QCOMPARE(item("railMessages").badge(), 12);
+        QCOMPARE(item("sideBarMessages").badge(), 12);
         const QImage plain = grabImage(*m_sideBar);
         QVERIFY(plain != without);
         m_sideBar->setBadge(SideBar::Messages, 12, Glyph::Error);
@@ -62,7 +62,7 @@ private Q_SLOTS:
         m_sideBar->setCompact(true);
         QVERIFY(m_sideBar->isCompact());
         QVERIFY(m_sideBar->maximumWidth() < wide);
-        QVERIFY(!item("railNodes").toolTip().isEmpty());
+        QVERIFY(!item("sideBarNodes").toolTip().isEmpty());
         QCOMPARE(findUnnamedWidgets(*m_sideBar).join('\n'), QString());
     }
 };

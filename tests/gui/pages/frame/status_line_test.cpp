@@ -27,29 +27,29 @@ class StatusLineTest : public QObject {
         state.kind = kind;
         EventBuilder builder;
         m_status.apply(builder.add(state).take());
-        return label("statusWho").text();
+        return label("statusLocalNode").text();
     }
 
 private Q_SLOTS:
     void initTestCase() { m_line = std::make_unique<StatusLine>(m_status, m_nodes); }
 
     void isShortWhileOffline() {
-        QCOMPARE(label("statusWho").text(), QStringLiteral("Not connected"));
+        QCOMPARE(label("statusLocalNode").text(), QStringLiteral("Not connected"));
         QVERIFY(label("statusFlow").isHidden());
     }
 
     void showsLocalNodeAndTraffic() {
         m_status.setStarting("scope", false);
-        QVERIFY(label("statusWho").text().contains("scope"));
+        QVERIFY(label("statusLocalNode").text().contains("scope"));
         EventBuilder builder;
         m_status.apply(builder.started("scope").take());
         connectionTextFor(events::ConnectionState::Kind::Joined);
         m_nodes.apply(builder.joined("a").joined("b").take());
         QVERIFY(label("statusCount").text().startsWith("2"));
         QVERIFY(!label("statusFlow").isHidden());
-        QVERIFY(label("statusCluster").text().contains("plain memberlist"));
+        QVERIFY(label("statusCluster").text().contains("Plain memberlist"));
         QVERIFY(label("statusCluster").text().contains("not encrypted"));
-        QVERIFY(label("statusLost").text().contains("dropped 0"));
+        QVERIFY(label("statusLost").text().contains("Dropped 0"));
         QCOMPARE(label("statusLost").accessibleName(), label("statusLost").text());
     }
 
@@ -58,34 +58,34 @@ private Q_SLOTS:
         m_status.setStarting("scope", false);
         EventBuilder builder;
         m_status.apply(builder.started("scope").take());
-        const QString member = QStringLiteral("member scope at 127.0.0.1:7946");
-        QCOMPARE(label("statusWho").text(), QStringLiteral("joining as scope"));
+        const QString member = QStringLiteral("Joined as scope (127.0.0.1:7946)");
+        QCOMPARE(label("statusLocalNode").text(), QStringLiteral("Joining as scope"));
         QCOMPARE(connectionTextFor(Kind::Joined), member);
         QCOMPARE(connectionTextFor(Kind::Alone), member);
-        QCOMPARE(connectionTextFor(Kind::Joining), QStringLiteral("joining as scope"));
-        QCOMPARE(connectionTextFor(Kind::Refused), QStringLiteral("not a member"));
+        QCOMPARE(connectionTextFor(Kind::Joining), QStringLiteral("Joining as scope"));
+        QCOMPARE(connectionTextFor(Kind::Refused), QStringLiteral("Not a cluster member"));
         // A node whose join was refused keeps polling the cluster but is still not a member.
         m_status.apply(addPollRound(builder, {MemberViewBuilder("a").add("a")}).take());
-        QCOMPARE(label("statusWho").text(), QStringLiteral("not a member"));
-        QCOMPARE(connectionTextFor(Kind::Offline), QStringLiteral("no network"));
+        QCOMPARE(label("statusLocalNode").text(), QStringLiteral("Not a cluster member"));
+        QCOMPARE(connectionTextFor(Kind::Offline), QStringLiteral("No network"));
     }
 
     void showsConnectionLost() {
         m_status.setStarting({}, false, AccessMode::ObserveTcp);
         EventBuilder builder;
         m_status.apply(addPollRound(builder, {MemberViewBuilder("a").add("a")}).take());
-        QVERIFY(label("statusWho").text().startsWith("reading from 1"));
+        QVERIFY(label("statusLocalNode").text().startsWith("Polling 1 node"));
         StatusBuilder lost;
         lost.connectionLost(builder.instant());
         m_status.apply(builder.after(1000).add(events::StatusUpdated{lost}).take());
-        QCOMPARE(label("statusWho").text(), QStringLiteral("no member answers"));
+        QCOMPARE(label("statusLocalNode").text(), QStringLiteral("No nodes responding"));
     }
 
     void progressReplacesConnectionState() {
-        m_line->setProgress("Leaving the cluster, 3 s");
-        QCOMPARE(label("statusWho").text(), QStringLiteral("Leaving the cluster, 3 s"));
+        m_line->setProgress("Leaving the cluster… (3 s)");
+        QCOMPARE(label("statusLocalNode").text(), QStringLiteral("Leaving the cluster… (3 s)"));
         m_line->setProgress({});
-        QVERIFY(label("statusWho").text() != QStringLiteral("Leaving the cluster, 3 s"));
+        QVERIFY(label("statusLocalNode").text() != QStringLiteral("Leaving the cluster… (3 s)"));
     }
 };
 

@@ -21,8 +21,8 @@ private Q_SLOTS:
     void showsHintWithoutSelection() {
         CellDetailsPanel panel;
         panel.show();
-        QVERIFY(panel.findChild<QLabel*>("beliefHint")->isVisible());
-        QVERIFY(!panel.findChild<QPushButton*>("beliefShowNode")->isVisible());
+        QVERIFY(panel.findChild<QLabel*>("viewHint")->isVisible());
+        QVERIFY(!panel.findChild<QPushButton*>("viewShowNode")->isVisible());
     }
 
     void showsCellDetails() {
@@ -39,14 +39,15 @@ private Q_SLOTS:
         CellDetailsPanel panel;
         panel.show();
         panel.setFacts(facts, 1000);
-        QCOMPARE(text(panel, "beliefPair"), QStringLiteral("a about b"));
-        QCOMPARE(text(panel, "beliefWord"), QStringLiteral("suspect at incarnation 3"));
-        QVERIFY(text(panel, "beliefFirst").startsWith("c, by its table"));
-        QCOMPARE(text(panel, "beliefAccusers"), QStringLiteral("c, a"));
-        QCOMPARE(text(panel, "beliefAgree"), QStringLiteral("2 of 3"));
-        QVERIFY(!panel.findChild<QLabel*>("beliefItself")->isVisible());
+        QCOMPARE(text(panel, "viewPair"), QStringLiteral("b as reported by a"));
+        QCOMPARE(text(panel, "viewCaption"), QStringLiteral("suspect at incarnation 3"));
+        QVERIFY(text(panel, "viewFirst").startsWith("c at "));
+        QVERIFY(text(panel, "viewFirst").endsWith("(via push/pull)"));
+        QCOMPARE(text(panel, "viewSuspectedBy"), QStringLiteral("c, a"));
+        QCOMPARE(text(panel, "viewAgree"), QStringLiteral("2 of 3"));
+        QVERIFY(!panel.findChild<QLabel*>("viewSelfReported")->isVisible());
         panel.setFacts(std::nullopt, 1000);
-        QVERIFY(!panel.findChild<QLabel*>("beliefPair")->isVisible());
+        QVERIFY(!panel.findChild<QLabel*>("viewPair")->isVisible());
     }
 };
 

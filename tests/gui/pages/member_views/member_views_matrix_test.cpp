@@ -73,9 +73,10 @@ private Q_SLOTS:
         matrix.syncWithModel();
         QCOMPARE(matrix.selectedRow(), m_model.rowOf("c"));
         QCOMPARE(matrix.selectedRow(), 0);
-        QCOMPARE(matrix.accessibleDescription(),
-                 QStringLiteral(
-                     "a about c: dead at incarnation 1\nchanged between its last two answers"));
+        QCOMPARE(
+            matrix.accessibleDescription(),
+            QStringLiteral(
+                "c as reported by a: dead at incarnation 1\nChanged since the previous response"));
     }
 
     void handlesThousandsOfNodes() {
@@ -100,8 +101,8 @@ private Q_SLOTS:
         grabImage(matrix);
         timer.restart();
         grabImage(matrix);
-        qInfo("%d observers of %d: taken in %.1f ms, painted in %.2f ms", kObservers, kNodes, taken,
-              static_cast<double>(timer.nsecsElapsed()) / 1e6);
+        qInfo("%d observers, %d nodes: updated in %.1f ms, painted in %.2f ms", kObservers, kNodes,
+              taken, static_cast<double>(timer.nsecsElapsed()) / 1e6);
         QCOMPARE(m_model.rowCount(), kNodes);
     }
 };

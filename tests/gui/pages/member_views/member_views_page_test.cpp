@@ -49,19 +49,19 @@ private Q_SLOTS:
     void cleanup() { m_view.reset(); }
 
     void explainsEmptyState() {
-        QVERIFY(find<QLabel>("beliefsEmpty").isVisible());
-        QVERIFY(!find<QPushButton>("emptySweep").isVisible());
+        QVERIFY(find<QLabel>("memberViewsEmpty").isVisible());
+        QVERIFY(!find<QPushButton>("emptyPoll").isVisible());
         m_view->setCanPoll(true);
         QSignalSpy requested(m_view.get(), &MemberViewsPage::pollRequested);
-        find<QPushButton>("emptySweep").click();
-        find<QPushButton>("sweepAgain").click();
+        find<QPushButton>("emptyPoll").click();
+        find<QPushButton>("pollAgain").click();
         QCOMPARE(requested.count(), 2);
     }
 
     void showsPollSummary() {
         applyViews(partitionedCluster());
-        QCOMPARE(find<QLabel>("sweepProgress").text(),
-                 QStringLiteral("5 of 5 answer, swept in 1.9 s"));
+        QCOMPARE(find<QLabel>("pollProgress").text(),
+                 QStringLiteral("5/5 responding · polled in 1.9 s"));
         QVERIFY(m_view->matrix().isVisible());
     }
 
@@ -69,21 +69,21 @@ private Q_SLOTS:
         applyViews(partitionedCluster());
         find<QCheckBox>("disagreementsOnly").setChecked(true);
         m_view->selectCell("x", "c");
-        QCOMPARE(find<QLabel>("beliefPair").text(), QStringLiteral("c about x"));
+        QCOMPARE(find<QLabel>("viewPair").text(), QStringLiteral("x as reported by c"));
         QVERIFY(!find<QCheckBox>("disagreementsOnly").isChecked());
         m_view->selectCell("d", "nobody");
-        QCOMPARE(find<QLabel>("beliefPair").text(), QStringLiteral("a about d"));
+        QCOMPARE(find<QLabel>("viewPair").text(), QStringLiteral("d as reported by a"));
     }
 
     void describesSelectedCell() {
         applyViews(partitionedCluster());
         m_view->selectNode("d");
-        QCOMPARE(find<QLabel>("beliefPair").text(), QStringLiteral("a about d"));
-        QCOMPARE(find<QLabel>("beliefWord").text(), QStringLiteral("dead at incarnation 1"));
-        QCOMPARE(find<QLabel>("beliefItself").text(), QStringLiteral("alive at incarnation 1"));
-        QVERIFY(find<QLabel>("beliefMeaning").text().contains("refutes"));
+        QCOMPARE(find<QLabel>("viewPair").text(), QStringLiteral("d as reported by a"));
+        QCOMPARE(find<QLabel>("viewCaption").text(), QStringLiteral("dead at incarnation 1"));
+        QCOMPARE(find<QLabel>("viewSelfReported").text(), QStringLiteral("alive at incarnation 1"));
+        QVERIFY(find<QLabel>("viewMeaning").text().contains("will refute"));
         QSignalSpy requested(m_view.get(), &MemberViewsPage::nodeRequested);
-        find<QPushButton>("beliefShowNode").click();
+        find<QPushButton>("viewShowNode").click();
         QCOMPARE(requested.at(0).at(0).toString(), QStringLiteral("d"));
     }
 
@@ -94,7 +94,7 @@ private Q_SLOTS:
         m_model->clear();
         m_view->tick(0);
         m_view->show();
-        QVERIFY(find<QLabel>("beliefsEmpty").isVisible());
+        QVERIFY(find<QLabel>("memberViewsEmpty").isVisible());
         QVERIFY(m_view->selectedText().isEmpty());
     }
 

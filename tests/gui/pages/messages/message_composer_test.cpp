@@ -28,7 +28,7 @@ class MessageComposerTest : public QObject {
     void clickSegment(const char* segment) {
         m_composer->findChild<QToolButton*>(segment)->click();
     }
-    void selectBroadcast() { m_composer->findChild<QRadioButton*>("toEveryone")->click(); }
+    void selectBroadcast() { m_composer->findChild<QRadioButton*>("toAllNodes")->click(); }
     static OutgoingMessage first(const QSignalSpy& sent) {
         return sent.at(0).at(0).value<OutgoingMessage>();
     }
@@ -118,7 +118,7 @@ private Q_SLOTS:
         sendButton().click();
         QCOMPARE(first(sent).node, QString());
         QVERIFY(!first(sent).reliable);
-        QVERIFY2(text("howHint").contains("does not forward"), qPrintable(text("howHint")));
+        QVERIFY2(text("deliveryHint").contains("do not relay"), qPrintable(text("deliveryHint")));
         QVERIFY(!m_composer->findChild<QComboBox*>("targetNode")->isEnabled());
     }
 
@@ -131,7 +131,7 @@ private Q_SLOTS:
         QCOMPARE(first(sent).payload, QByteArray("\x01\x2a\xff"));
         QVERIFY(!first(sent).isText);
         editor().setPlainText("01 2");
-        QVERIFY(m_composer->validationError().contains("hexadecimal"));
+        QVERIFY(m_composer->validationError().contains("Invalid hex payload"));
         QVERIFY(!sendButton().isEnabled());
         pressCtrlEnter();
         QCOMPARE(sent.count(), 1);
@@ -155,7 +155,7 @@ private Q_SLOTS:
                  QStringLiteral("error"));
         clickSegment("how0");
         QCOMPARE(m_composer->validationError(), QString());
-        QVERIFY(text("sizeMeter").contains("too long for best effort"));
+        QVERIFY(text("sizeMeter").contains("exceeds the UDP limit"));
     }
 
     void broadcastsUserEventInSerfCluster() {
@@ -163,7 +163,7 @@ private Q_SLOTS:
         editor().setPlainText("v42");
         selectBroadcast();
         QVERIFY(!fields().isHidden());
-        QVERIFY(m_composer->findChild<QWidget*>("howRow")->isHidden());
+        QVERIFY(m_composer->findChild<QWidget*>("deliveryRow")->isHidden());
         QVERIFY2(m_composer->validationError().contains("name"),
                  qPrintable(m_composer->validationError()));
         eventName().setText("deploy");
@@ -269,11 +269,11 @@ private Q_SLOTS:
         };
         editor().setPlainText("hello");
         selectBroadcast();
-        m_composer->setAllowed(false, "This session only reads.", "Join…");
+        m_composer->setAllowed(false, "Observe mode is read-only.", "Join…");
         m_composer->setPayloadLimits({0, 0, 0, false}, {0, 0, 0, false});
         QCOMPARE(editor().toPlainText(), QStringLiteral("hello"));
         QCOMPARE(text("sizeMeter"), QStringLiteral("5 B"));
-        QCOMPARE(text("payloadVerdict"), QStringLiteral("This session only reads."));
+        QCOMPARE(text("payloadVerdict"), QStringLiteral("Observe mode is read-only."));
         QCOMPARE(tone("sizeMeter"), QStringLiteral("secondary"));
         QCOMPARE(tone("payloadVerdict"), QStringLiteral("secondary"));
     }

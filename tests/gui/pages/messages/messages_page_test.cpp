@@ -58,7 +58,7 @@ private Q_SLOTS:
         m_model->addSentMessage(1, "web-1", true, "hello");
         EventBuilder builder;
         m_model->apply(builder.message("db-1", "hi")
-                           .commandResult(1, false, "the node does not answer")
+                           .commandResult(1, false, "the node is not responding")
                            .take());
         QCOMPARE(m_model->rowCount(), 2);
         QVERIFY(grabImage(table()) != before);

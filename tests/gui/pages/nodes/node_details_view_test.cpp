@@ -28,7 +28,7 @@ class NodeDetailsViewTest : public QObject {
     QPushButton& button(const char* name) { return *m_view->findChild<QPushButton*>(name); }
     QString bannerText() {
         const auto* banner = m_view->findChild<QWidget*>("nodeBanner");
-        return banner->isHidden() ? QString() : text("nodeSentence");
+        return banner->isHidden() ? QString() : text("nodeMessage");
     }
 
 private Q_SLOTS:
@@ -66,7 +66,7 @@ private Q_SLOTS:
         QVERIFY2(bannerText().contains("Suspect for 2.0 s"), qPrintable(bannerText()));
         QVERIFY2(bannerText().contains("dead in 3.0 s"), qPrintable(bannerText()));
         QVERIFY(bannerText().contains("db-7"));
-        QCOMPARE(text("accusersValue"), QStringLiteral("db-7 suspects it (by gossip)"));
+        QCOMPARE(text("suspectedByValue"), QStringLiteral("Suspected by db-7 (via gossip)"));
         QVERIFY(text("historyNumbers").contains("1"));
     }
 
@@ -74,7 +74,7 @@ private Q_SLOTS:
         m_model->clear();
         applyEvents(addPollRound(m_builder, {MemberViewBuilder("am-1").add("am-1")}));
         m_view->setNode("am-1");
-        QVERIFY(m_view->findChild<QLabel*>("unreadTitle")->isHidden());
+        QVERIFY(m_view->findChild<QLabel*>("undecodedTitle")->isHidden());
         namespace diagnosis = swimscope::diagnosis;
         auto status = std::make_shared<diagnosis::ClusterStatus>(*m_builder.lastStatus);
         diagnosis::NodeEvaluation member = *status->members[0].evaluation();
@@ -82,8 +82,8 @@ private Q_SLOTS:
         status->members.edit(0) = {status->members[0].identity(), member};
         applyEvents(m_builder.add(swimscope::events::StatusUpdated{status}));
         m_view->setNode("am-1");
-        QCOMPARE(text("unreadValue"), QStringLiteral("nfl:2, 5.4 kB\n12 B"));
-        QVERIFY(!m_view->findChild<QLabel*>("unreadTitle")->isHidden());
+        QCOMPARE(text("undecodedValue"), QStringLiteral("nfl:2, 5.4 kB\n12 B"));
+        QVERIFY(!m_view->findChild<QLabel*>("undecodedTitle")->isHidden());
     }
 
     void showsRingMembership() {
@@ -106,16 +106,16 @@ private Q_SLOTS:
     void listsReportedStatesAndOpensCell() {
         m_model->clear();
         m_view->setNode("x");
-        QVERIFY(!m_view->findChild<QWidget*>("whoSays")->isVisible());
+        QVERIFY(!m_view->findChild<QWidget*>("reportedBy")->isVisible());
         namespace poller = swimscope::poller;
         applyEvents(addPollRound(
             m_builder, {MemberViewBuilder("a").add("x"), MemberViewBuilder("b").add("x"),
                         MemberViewBuilder("c").add("x", poller::ReportedState::Suspect)}));
         m_view->tick(m_builder.now());
-        auto* list = m_view->findChild<QListView*>("whoSaysList");
+        auto* list = m_view->findChild<QListView*>("reportedByList");
         QCOMPARE(list->model()->rowCount(), 3);
         QCOMPARE(list->model()->index(0, 0).data().toString(), QStringLiteral("c"));
-        QVERIFY(text("accusersValue").contains("c suspects it (by its table)"));
+        QVERIFY(text("suspectedByValue").contains("Suspected by c (from its member list)"));
         // The round-trip section is hidden because nothing was measured.
         QVERIFY(m_view->findChild<QWidget*>("rttSection")->isHidden());
         QSignalSpy requested(m_view.get(), &NodeDetailsView::memberViewRequested);
@@ -129,12 +129,11 @@ private Q_SLOTS:
         m_view->setNode("x");
         applyEvents(addPollRound(m_builder, {MemberViewBuilder("a").add("a").add("x"),
                                              MemberViewBuilder("b").add("b")}));
-        QVERIFY2(text("nodeSummary").contains("of 2 observers agree"),
-                 qPrintable(text("nodeSummary")));
+        QVERIFY2(text("nodeSummary").contains("of 2 nodes agree"), qPrintable(text("nodeSummary")));
         m_builder.after(60000);
         applyEvents(addPollRound(
             m_builder, {MemberViewBuilder("a").add("a"), MemberViewBuilder("b").add("b")}));
-        QVERIFY2(text("nodeSummary").contains("no observer lists it any more"),
+        QVERIFY2(text("nodeSummary").contains("no longer listed by any node"),
                  qPrintable(text("nodeSummary")));
     }
 
@@ -156,9 +155,9 @@ private Q_SLOTS:
             m_builder, {MemberViewBuilder("a").add("a").add("x", poller::ReportedState::Dead)}));
         applyEvents(addPollRound(m_builder.after(60000), {MemberViewBuilder("a").add("a")}));
         const QString status = nodeStatusText(*m_model->record("x"), m_builder.now());
-        QVERIFY2(
-            status.contains("Dead since ") && status.contains("Forgotten by the cluster since "),
-            qPrintable(status));
+        QVERIFY2(status.contains("Dead since ") &&
+                     status.contains("Reaped from all member lists since "),
+                 qPrintable(status));
     }
 
     void describesDisagreement() {
@@ -168,7 +167,7 @@ private Q_SLOTS:
                                   MemberViewBuilder("a").add("x", poller::ReportedState::Dead),
                                   MemberViewBuilder("b").add("x", poller::ReportedState::Dead)}));
         const QString status = nodeStatusText(*m_model->record("x"), m_builder.now());
-        QVERIFY2(status.contains("2 of 3 observers do not hold it alive"), qPrintable(status));
+        QVERIFY2(status.contains("2 of 3 nodes do not report it as alive"), qPrintable(status));
     }
 
     void describesCauseOfDeath() {
@@ -176,13 +175,13 @@ private Q_SLOTS:
         applyEvents(m_builder.suspected("web-1", "db-7").died("web-1").after(4000));
         m_view->tick(m_builder.now());
         QVERIFY2(bannerText().contains("Dead for 4.0 s"), qPrintable(bannerText()));
-        QVERIFY(bannerText().contains("answered no probe"));
+        QVERIFY(bannerText().contains("did not respond to probes"));
     }
 
     void distinguishesLeftFromDead() {
         applyEvents(m_builder.left("web-1"));
         const NodeRecord* record = m_model->record("web-1");
-        QVERIFY(nodeStatusText(*record, m_builder.now()).contains("goodbye"));
+        QVERIFY(nodeStatusText(*record, m_builder.now()).contains("left gracefully"));
     }
 
     void escapesMarkupInNodeNames() {
@@ -221,19 +220,19 @@ private Q_SLOTS:
     }
 
     void explainsWhyPingIsDisabled() {
-        m_view->setUnavailableReasons(QStringLiteral("No pings here."), QString());
+        m_view->setUnavailableReasons(QStringLiteral("Pings are not available."), QString());
         m_view->setNode("web-1");
         QVERIFY(!button("pingButton").isEnabled());
-        QCOMPARE(button("pingButton").toolTip(), QStringLiteral("No pings here."));
+        QCOMPARE(button("pingButton").toolTip(), QStringLiteral("Pings are not available."));
         QVERIFY(button("messageButton").isEnabled());
     }
 
     void sendsNothingWithoutASession() {
-        m_view->setUnavailableReasons(QString(), QStringLiteral("There is no session."));
+        m_view->setUnavailableReasons(QString(), QStringLiteral("Not connected."));
         m_view->setNode("web-1");
         for (const char* name : {"pingButton", "messageButton"}) {
             QVERIFY(!button(name).isEnabled());
-            QCOMPARE(button(name).toolTip(), QStringLiteral("There is no session."));
+            QCOMPARE(button(name).toolTip(), QStringLiteral("Not connected."));
         }
     }
 
@@ -245,7 +244,7 @@ private Q_SLOTS:
 
     void showsRoundTrips() {
         m_view->setNode("web-1");
-        QVERIFY(text("rttNumbers").contains("no samples"));
+        QVERIFY(text("rttNumbers").contains("No samples"));
         applyEvents(m_builder.probeFailed("web-1"));
         QVERIFY2(text("rttNumbers").contains("min –"), qPrintable(text("rttNumbers")));
         applyEvents(m_builder.probeAcked("web-1", 2).probeAcked("web-1", 4));

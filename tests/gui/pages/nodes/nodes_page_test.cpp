@@ -59,7 +59,7 @@ private Q_SLOTS:
     void showsAllRowsForInvalidFilter() {
         fill();
         field().setText("state:suspect");
-        field().setText("colour:red");
+        field().setText("color:red");
         QCOMPARE(field().property("validity").toString(), QStringLiteral("wrong"));
         QCOMPARE(m_model->rowCount(), 2);
         QVERIFY2(count().startsWith("2 "), qPrintable(count()));

@@ -36,14 +36,14 @@ private Q_SLOTS:
         QVERIFY(list.isHidden());
         list.setReports(makeReports(3), 0);
         QVERIFY(!list.isHidden());
-        QCOMPARE(list.findChild<QLabel*>("whoSaysCount")->text(),
-                 QStringLiteral("1 of 3 observer(s) differ from most"));
+        QCOMPARE(list.findChild<QLabel*>("reportedByCount")->text(),
+                 QStringLiteral("1 of 3 node(s) disagree with the majority"));
     }
 
     void limitsVisibleRows() {
         ReportedStatesView list;
         list.setReports(makeReports(4), 0);
-        const auto* view = list.findChild<QListView*>("whoSaysList");
+        const auto* view = list.findChild<QListView*>("reportedByList");
         const int four = view->height();
         list.setReports(makeReports(200), 0);
         QCOMPARE(view->height(), four * 2);
@@ -56,14 +56,14 @@ private Q_SLOTS:
         list.setVisible(true);
         list.setReports(makeReports(3), 0);
         QSignalSpy selected(&list, &ReportedStatesView::observerSelected);
-        auto* view = list.findChild<QListView*>("whoSaysList");
+        auto* view = list.findChild<QListView*>("reportedByList");
         const QRect second = view->visualRect(view->model()->index(1, 0));
         QTest::mouseClick(view->viewport(), Qt::LeftButton, {}, second.center());
         QCOMPARE(selected.takeFirst().at(0).toString(), QStringLiteral("db-1"));
         view->setCurrentIndex(view->model()->index(2, 0));
         QTest::keyClick(view, Qt::Key_Return);
         QCOMPARE(selected.takeFirst().at(0).toString(), QStringLiteral("db-2"));
-        list.findChild<QPushButton*>("whoSaysAll")->click();
+        list.findChild<QPushButton*>("reportedByAll")->click();
         QCOMPARE(selected.takeFirst().at(0).toString(), QString());
     }
 

@@ -37,7 +37,7 @@ private Q_SLOTS:
         SelectionSummary summary(m_model);
         summary.setDetailsOpen(false);
         summary.setNode("web-1");
-        const auto* message = summary.findChild<QLabel*>("summarySentence");
+        const auto* message = summary.findChild<QLabel*>("summaryMessage");
         QVERIFY(message->text().contains("10.0.0.1:7946"));
         summary.setNode("db-1");
         summary.tick(m_builder.now() + 1000);

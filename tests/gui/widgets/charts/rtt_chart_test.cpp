@@ -96,7 +96,7 @@ private Q_SLOTS:
                      description.contains("3.0 s ago"),
                  qPrintable(description));
         chart.setSamples({{0, -1}}, 1000);
-        QVERIFY(chart.accessibleDescription().contains("no answer"));
+        QVERIFY(chart.accessibleDescription().contains("no response"));
     }
 
     void roundsAxisMaximum() {

@@ -22,7 +22,7 @@ private Q_SLOTS:
     void acceptsCustomColorAndDefaultsInvalid() {
         QCOMPARE(clusterColor("#010203").name(), QStringLiteral("#010203"));
         QCOMPARE(clusterColor({}), theme().suspF);
-        QCOMPARE(clusterColor("no colour"), theme().suspF);
+        QCOMPARE(clusterColor("no color"), theme().suspF);
         QCOMPARE(clusterSwatch(theme().s1, 10).deviceIndependentSize(), QSizeF(10, 10));
     }
 };

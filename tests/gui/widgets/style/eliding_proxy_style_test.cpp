@@ -15,7 +15,7 @@ using namespace swimscope::gui::test;
 class ElidingProxyStyleTest : public QObject {
     Q_OBJECT
 
-    const QString m_text = QStringLiteral("what all the others say of it");
+    const QString m_text = QStringLiteral("state reported by all other nodes");
 
     template <typename Widget>
     void verifyElidedWithTooltip() {
@@ -26,7 +26,7 @@ class ElidingProxyStyleTest : public QObject {
         const QString elided = paintedTexts(widget).value(0).text;
         QVERIFY2(elided.endsWith(QChar(0x2026)), qPrintable(elided));
         QCOMPARE(tooltipAt(widget, widget.rect().center()), m_text);
-        widget.setToolTip(QStringLiteral("said just now"));
+        widget.setToolTip(QStringLiteral("custom tooltip"));
         QVERIFY(tooltipAt(widget, widget.rect().center()).contains(m_text));
         widget.setToolTip({});
         widget.setFixedWidth(600);

@@ -40,8 +40,8 @@ private Q_SLOTS:
 
     void drawsIconsInRequestedColor_data() {
         QTest::addColumn<double>("ratio");
-        QTest::newRow("plain screen") << 1.0;
-        QTest::newRow("dense screen") << 2.0;
+        QTest::newRow("standard DPI") << 1.0;
+        QTest::newRow("high DPI") << 2.0;
     }
     void drawsIconsInRequestedColor() {
         QFETCH(double, ratio);

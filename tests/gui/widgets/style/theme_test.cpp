@@ -37,8 +37,8 @@ private Q_SLOTS:
         QCOMPARE(t.isDark, dark);
         for (const auto background :
              {&Theme::window, &Theme::surface, &Theme::sunken, &Theme::raised}) {
-            verifyContrast(t, "text", &Theme::text, "a ground", background);
-            verifyContrast(t, "text2", &Theme::text2, "a ground", background);
+            verifyContrast(t, "text", &Theme::text, "a background", background);
+            verifyContrast(t, "text2", &Theme::text2, "a background", background);
         }
         verifyContrast(t, "text3", &Theme::text3, "surface", &Theme::surface);
         verifyContrast(t, "text3", &Theme::text3, "window", &Theme::window);

@@ -75,7 +75,7 @@ private Q_SLOTS:
             return metrics.horizontalAdvance(elided) <= available ? elided : QString();
         };
         const QString name = "01MAMXSVCDQ8Y2TK5W7ZQGN6";
-        for (const QString& text : {"heard from " + name, "由 " + name, "听自" + name}) {
+        for (const QString& text : {"gossip from " + name, "由 " + name, "来自" + name}) {
             const QString elided = cut(text, 0.7);
             QVERIFY2(elided.endsWith("GN6") && elided.startsWith(text.left(3)), qPrintable(elided));
         }

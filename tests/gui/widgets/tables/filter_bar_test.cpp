@@ -40,6 +40,13 @@ private Q_SLOTS:
         m_bar->show();
     }
 
+    void keepsHelpAfterLanguageChange() {
+        m_bar->setHelp("Filter by state");
+        QEvent change(QEvent::LanguageChange);
+        QCoreApplication::sendEvent(m_bar.get(), &change);
+        QCOMPARE(field().toolTip(), QStringLiteral("Filter by state"));
+    }
+
     void marksValidAndInvalidFilters() {
         m_bar->setText("state:suspect");
         m_bar->setError({});
@@ -58,12 +65,12 @@ private Q_SLOTS:
 
     void marksIncompleteFilter() {
         m_bar->setText("state:");
-        m_bar->setError("The state is one of alive, dead", FilterBar::ErrorKind::Incomplete);
+        m_bar->setError("Valid states: alive, dead", FilterBar::ErrorKind::Incomplete);
         QCOMPARE(validity(), QStringLiteral("incomplete"));
         const auto* hint = m_bar->findChild<QLabel*>("filterError");
         QVERIFY(!hint->isHidden());
         QCOMPARE(hint->property("tone").toString(), QStringLiteral("secondary"));
-        m_bar->setError("no field");
+        m_bar->setError("Unknown field");
         QCOMPARE(hint->property("tone").toString(), QStringLiteral("error"));
     }
 
@@ -96,8 +103,8 @@ private Q_SLOTS:
             m_bar->setError({});
             QTest::keyClick(&field(), Qt::Key_Return);
         }
-        m_bar->setText("colour:red");
-        m_bar->setError("no field");
+        m_bar->setText("color:red");
+        m_bar->setError("Unknown field");
         QTest::keyClick(&field(), Qt::Key_Return);
         QCOMPARE(m_bar->history(), (QStringList{"state:dead", "zone:b"}));
         m_bar->setText({});

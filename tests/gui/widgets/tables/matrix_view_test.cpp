@@ -103,7 +103,7 @@ private Q_SLOTS:
         QElapsedTimer timer;
         timer.start();
         grabImage(matrix);
-        qInfo("5,000 by 5,000 cells: %.2f ms a picture, %zu cells painted",
+        qInfo("5,000 by 5,000 cells: %.2f ms per frame, %zu cells painted",
               static_cast<double>(timer.nsecsElapsed()) / 1e6, matrix.painted.size());
         QVERIFY(!matrix.painted.empty());
         QVERIFY(matrix.painted.size() < 2000);

@@ -1,4 +1,4 @@
-// Usage: own_loop NAME IP:PORT [SEED ...]. Integrates a cluster node into an existing epoll loop.
+// Usage: custom_loop NAME IP:PORT [SEED ...]. Adds a cluster node to an existing epoll loop.
 //
 // Clients that connect to TCP port PORT + 1 receive the list of live members.
 #include <csignal>
@@ -13,10 +13,10 @@
 
 namespace {
 
-int listenAt(std::uint16_t port) {
+int listenOn(std::uint16_t port) {
     const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    const int yes = 1;
-    ::setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
+    const int enable = 1;
+    ::setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &enable, sizeof enable);
     sockaddr_in address{};
     address.sin_family = AF_INET;
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
@@ -26,7 +26,7 @@ int listenAt(std::uint16_t port) {
     return ok ? fd : -1;
 }
 
-int signals() {
+int createSignalFd() {
     sigset_t set;
     sigemptyset(&set);
     sigaddset(&set, SIGINT);
@@ -35,14 +35,14 @@ int signals() {
     return ::signalfd(-1, &set, SFD_CLOEXEC);
 }
 
-void watch(int loop, int fd) {
+void addToEpoll(int epollFd, int fd) {
     epoll_event event{};
     event.events = EPOLLIN;
     event.data.fd = fd;
-    ::epoll_ctl(loop, EPOLL_CTL_ADD, fd, &event);
+    ::epoll_ctl(epollFd, EPOLL_CTL_ADD, fd, &event);
 }
 
-void answer(int server, const swimscope::Cluster& cluster) {
+void serveClient(int server, const swimscope::Cluster& cluster) {
     const int client = ::accept4(server, nullptr, nullptr, SOCK_CLOEXEC);
     std::string text;
     for (const swimscope::Member& member : cluster.members()) {
@@ -56,7 +56,7 @@ void answer(int server, const swimscope::Cluster& cluster) {
 
 int main(int argc, char** argv) {
     if (argc < 3) {
-        std::cerr << "usage: own_loop NAME IP:PORT [SEED ...]\n";
+        std::cerr << "usage: custom_loop NAME IP:PORT [SEED ...]\n";
         return 2;
     }
     swimscope::Config config;
@@ -64,7 +64,7 @@ int main(int argc, char** argv) {
     config.bind = argv[2];
     config.seeds.assign(argv + 3, argv + argc);
     config.onJoin = [](const swimscope::Member& member) {
-        std::cout << member.name << " is here" << std::endl;
+        std::cout << member.name << " joined" << std::endl;
     };
     std::string error;
     const auto cluster = swimscope::Cluster::create(config, error);
@@ -74,25 +74,25 @@ int main(int argc, char** argv) {
     }
     const std::string address = cluster->address();
     const int port = std::stoi(address.substr(address.rfind(':') + 1)) + 1;
-    const int server = listenAt(static_cast<std::uint16_t>(port));
+    const int server = listenOn(static_cast<std::uint16_t>(port));
     if (server < 0) {
-        std::cerr << "port " << port << " is taken\n";
+        std::cerr << "cannot listen on port " << port << "\n";
         return 1;
     }
-    const int ends = signals();
-    const int loop = ::epoll_create1(EPOLL_CLOEXEC);
-    for (const int fd : {server, ends, cluster->fd()}) {
-        watch(loop, fd);
+    const int signalFd = createSignalFd();
+    const int epollFd = ::epoll_create1(EPOLL_CLOEXEC);
+    for (const int fd : {server, signalFd, cluster->fd()}) {
+        addToEpoll(epollFd, fd);
     }
-    std::cout << "ask at port " << port << std::endl;
-    for (epoll_event event{}; event.data.fd != ends;) {
-        if (::epoll_wait(loop, &event, 1, -1) != 1) {
+    std::cout << "listening on port " << port << std::endl;
+    for (epoll_event event{}; event.data.fd != signalFd;) {
+        if (::epoll_wait(epollFd, &event, 1, -1) != 1) {
             continue;
         }
         if (event.data.fd == cluster->fd()) {
             cluster->dispatch();
         } else if (event.data.fd == server) {
-            answer(server, *cluster);
+            serveClient(server, *cluster);
         }
     }
     cluster->leave();

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A gossip node in plain Python. Usage: python3 guest.py [NAME] (Ctrl+C to leave)."""
+"""A gossip node in plain Python. Usage: python3 external_node.py [NAME] (Ctrl+C to leave)."""
 import io, random, select, socket, sys, time
 
 LAB = "127.0.0.1:17946"
@@ -7,7 +7,7 @@ LABEL = ""
 # The first byte of a message is its type.
 PING, INDIRECT_PING, ACK, SUSPECT, ALIVE, DEAD, PUSH_PULL, COMPOUND, USER, COMPRESS = range(10)
 NACK = 11
-STATES = "is here", "is suspected", "is dead", "has left"
+STATES = "joined", "is suspect", "is dead", "left"
 
 
 def handle(file, reply, stream=False):
@@ -19,8 +19,8 @@ def handle(file, reply, stream=False):
     elif kind == COMPRESS:
         handle(decompress(body["Buf"]), reply, stream)
     elif kind == USER:
-        print("heard:", file.read().decode(errors="replace"), flush=True)
-    elif kind == PING and body["Node"] == me["Name"]:
+        print("received:", file.read().decode(errors="replace"), flush=True)
+    elif kind == PING and body["Node"] == local_node["Name"]:
         reply(ACK, {"SeqNo": body["SeqNo"]})
     elif kind == INDIRECT_PING:  # Probe the target on behalf of the sender.
         seq_no = random.getrandbits(32)
@@ -42,9 +42,9 @@ def merge(body, state):  # The higher incarnation wins; on a tie, the more sever
     name = body.get("Name") or body["Node"]
     known = members.get(name, {"Incarnation": -1, "State": 4})
     newer = (body["Incarnation"], state) > (known["Incarnation"], known["State"])
-    if newer and known is me:  # Refute with a higher incarnation.
-        me["Incarnation"] = body["Incarnation"] + 1
-        send(ALIVE, me)
+    if newer and known is local_node:  # Refute with a higher incarnation.
+        local_node["Incarnation"] = body["Incarnation"] + 1
+        send(ALIVE, local_node)
     elif newer and (name in members or state == 0):
         members[name] = {**known, **body, "Name": name, "State": state}
         if state != known["State"]:
@@ -53,12 +53,13 @@ def merge(body, state):  # The higher incarnation wins; on a tie, the more sever
 
 def probe():  # Probes one node per second: direct ping, then indirect pings, then suspicion.
     schedule(1, probe)
-    peers = [row for row in members.values() if row is not me and row["State"] < 2]
+    peers = live_peers()
     random.shuffle(peers)
     for row in peers[:1]:
         seq_no, helpers = random.getrandbits(32), peers[1:4]
         body = {"SeqNo": seq_no, "Node": row["Name"], "Target": row["Addr"], "Port": row["Port"]}
-        suspicion = {"Node": row["Name"], "Incarnation": row["Incarnation"], "From": me["Name"]}
+        suspicion = {"Node": row["Name"], "Incarnation": row["Incarnation"],
+                     "From": local_node["Name"]}
         pending[seq_no] = ignore
         send(PING, body, [row])
         schedule(0.5, lambda: seq_no in pending and helpers and send(INDIRECT_PING, body, helpers))
@@ -75,9 +76,13 @@ def schedule(seconds, callback):
     timers.append((time.monotonic() + seconds, callback))
 
 
+def live_peers():
+    return [row for row in members.values() if row is not local_node and row["State"] < 2]
+
+
 def send(kind, body, rows=()):  # Sends to all live peers by default.
-    for row in rows or [row for row in members.values() if row is not me and row["State"] < 2]:
-        ip = socket.inet_ntop(udp.family, row["Addr"][-len(me["Addr"]):])
+    for row in rows or live_peers():
+        ip = socket.inet_ntop(udp.family, row["Addr"][-len(local_node["Addr"]):])
         udp.sendto(label_header + encode(kind, body), (ip, row["Port"]))
 
 
@@ -143,9 +148,10 @@ udp = socket.socket(tcp.family, socket.SOCK_DGRAM)
 udp.bind(tcp.getsockname())
 host, port = tcp.getsockname()[:2]
 name = [*sys.argv, f"{socket.gethostname()}-{port}"][1].encode()
-me = {"Name": name, "Node": name, "Addr": socket.inet_pton(tcp.family, host), "Port": port,
-      "Meta": b"", "Incarnation": 1, "State": 0, "Vsn": bytes([1, 4, 2, 0, 0, 0])}
-members, pending, timers = {name: me}, {}, []
+local_node = {"Name": name, "Node": name, "Addr": socket.inet_pton(tcp.family, host),
+              "Port": port, "Meta": b"", "Incarnation": 1, "State": 0,
+              "Vsn": bytes([1, 4, 2, 0, 0, 0])}
+members, pending, timers = {name: local_node}, {}, []
 schedule(0, push_pull)
 schedule(1, probe)
 while True:
@@ -161,7 +167,7 @@ while True:
                 handle(io.BytesIO(data[len(label_header):]),
                        lambda *args, to=to: udp.sendto(label_header + encode(*args), to))
     except KeyboardInterrupt:
-        send(DEAD, {**me, "From": name})  # A dead message from the node itself means "left".
+        send(DEAD, {**local_node, "From": name})  # A self-issued dead message means "left".
         break
     except (OSError, LookupError) as error:
-        print("trouble:", error)
+        print("error:", error)

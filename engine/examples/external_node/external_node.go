@@ -1,5 +1,6 @@
-// A gossip node based on HashiCorp memberlist. Usage: go run guest.go [NAME] (Ctrl+C to leave).
-// One-time setup: go mod init guest && go get github.com/hashicorp/memberlist
+// A gossip node based on HashiCorp memberlist.
+// Usage: go run external_node.go [NAME] (Ctrl+C to leave).
+// One-time setup: go mod init external_node && go get github.com/hashicorp/memberlist
 package main
 
 import (
@@ -18,8 +19,8 @@ const lab, label = "127.0.0.1:17946", ""
 
 type eventLogger struct{}
 
-func (eventLogger) NotifyJoin(node *memberlist.Node)   { fmt.Println(node.Name, "is here") }
-func (eventLogger) NotifyLeave(node *memberlist.Node)  { fmt.Println(node.Name, "has gone") }
+func (eventLogger) NotifyJoin(node *memberlist.Node)   { fmt.Println(node.Name, "joined") }
+func (eventLogger) NotifyLeave(node *memberlist.Node)  { fmt.Println(node.Name, "left or failed") }
 func (eventLogger) NotifyUpdate(node *memberlist.Node) {}
 
 func main() {
